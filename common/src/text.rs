@@ -188,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn a_pattern_means_its_text() {
+    fn wildcards_in_a_search_text_are_escaped() {
         assert_eq!(containing(r"100%_\"), r"%100\%\_\\%");
     }
 

@@ -43,7 +43,7 @@ async fn region_with_a_film() -> FakeService {
 }
 
 #[tokio::test]
-async fn pages_contain_what_the_api_says() {
+async fn pages_contain_the_data_from_the_api() {
     let eu = region_with_a_film().await;
     let gateway = TestGateway::start(config(&[("eu", eu.url())]).await).await;
     if !are_built() {
@@ -258,7 +258,7 @@ async fn a_refresh_uses_the_refresh_token_only_when_needed() {
 
 /// Regions accept the tokens that were valid when `global` was lost, so pages continue with them.
 #[tokio::test]
-async fn while_global_is_away_pages_keep_their_access_token() {
+async fn while_global_is_down_pages_keep_their_access_token() {
     let mut config = config(&[("eu", FakeService::ok("eu").await.url())]).await;
     config.global_url = format!("http://{}", common::loopback::unused_address().unwrap());
     let gateway = TestGateway::start(config).await;

@@ -224,9 +224,7 @@ fn too_many(channel: Channel, pause: Duration) -> Problem {
         | Channel::ResetMail
         | Channel::OrderMail
         | Channel::LinksMail
-        | Channel::FreeOrderMail => {
-            "too many mails were requested; wait before you request another"
-        }
+        | Channel::FreeOrderMail => "too many mails were requested; wait before you request another",
     };
     let mut problem = Problem::new(StatusCode::TOO_MANY_REQUESTS, "too-many-messages", detail);
     problem.retry_after_secs = Some(u32::try_from(pause.as_secs() + 1).unwrap_or(u32::MAX));

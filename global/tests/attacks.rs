@@ -285,7 +285,7 @@ async fn a_reset_removes_a_phone_number_added_before_the_address_was_verified() 
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_caller_cannot_grant_rights_beyond_his_own() {
+async fn a_caller_cannot_grant_rights_that_it_lacks() {
     let (_postgres, s) = start().await;
     let root = s.token("root").await;
     for (resource, action) in [("user", "*"), ("policy", "*"), ("reservation", "read")] {

@@ -109,7 +109,7 @@ fn plain(mail: &str) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_guest_has_an_account_of_its_own_whoever_has_the_address() {
+async fn a_guest_gets_a_separate_account_even_if_the_address_is_in_use() {
     let stage = stage().await;
     let s = &stage.service;
     let known = stage.open(EMAIL).await.expect(200);

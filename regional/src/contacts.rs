@@ -280,7 +280,7 @@ mod tests {
     }
 
     #[test]
-    fn without_an_account_it_is_forgotten_with_the_shows_month() {
+    fn a_contact_without_an_account_is_erased_with_the_month_key() {
         let keys = months(&[(DECEMBER, 1), (DECEMBER + 1, 2)]);
         let id = reservation(ShowId::new(&region("eu")));
         let contact = encrypt(&keys, "ada@example.org", id, starts_at(), None).unwrap();
@@ -306,7 +306,7 @@ mod tests {
     }
 
     #[test]
-    fn the_same_contact_counts_as_one_however_it_is_written_and_in_one_show_alone() {
+    fn spellings_of_a_contact_count_as_one_within_a_show_only() {
         let (months, show) = (months(&[(DECEMBER, 1)]), ShowId::new(&region("eu")));
         let digest = |address: &str, show: ShowId, own: Option<&SealingKey>| {
             encrypt(&months, address, reservation(show), starts_at(), own).unwrap().digest()
@@ -318,7 +318,7 @@ mod tests {
     }
 
     #[test]
-    fn without_any_key_nothing_is_sealed_and_what_is_unknown_is_not_opened() {
+    fn sealing_needs_a_key_and_unknown_keys_open_nothing() {
         let id = reservation(ShowId::new(&region("eu")));
         assert_eq!(encrypt(&MonthKeys::default(), "ada@example.org", id, starts_at(), None), None);
         for contact in [

@@ -97,7 +97,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn only_public_addresses_tell_customers_apart() {
+    async fn only_public_addresses_distinguish_customers() {
         for nothing in [
             "127.0.0.1",
             "10.1.2.3",

@@ -26,7 +26,7 @@ fn euros(amount: i64) -> Money {
 }
 
 #[tokio::test]
-async fn errors_say_whether_a_charge_may_have_taken_effect() {
+async fn errors_state_whether_a_charge_may_have_taken_effect() {
     let provider = Provider::start(Vec::new()).await;
     let client = client(&provider, KEY);
     let status = |charge: Option<Charge>| charge.map(|charge| charge.status);

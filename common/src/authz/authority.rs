@@ -183,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn tokens_do_not_expire_while_global_is_away_for_at_most_a_day() {
+    fn tokens_do_not_expire_while_global_is_down_for_at_most_a_day() {
         let key = SigningKey::generate();
         let authority = Authority::new(ISSUER);
         authority.set_keys(&JwkSet { keys: vec![Jwk::ed25519(key.public())] });

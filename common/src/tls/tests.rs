@@ -15,7 +15,7 @@ fn caller_of(authority: &Authority, holder: &Holder) -> Caller {
 }
 
 #[test]
-fn a_caller_is_only_who_its_certificate_names() {
+fn a_caller_is_identified_only_by_its_certificate() {
     let authority = Authority::new().unwrap();
     let eu = caller_of(&authority, &Holder::Regional(region("eu")));
     assert!(eu.is(&names::regional(&region("eu"))) && eu.is(names::REGIONAL));

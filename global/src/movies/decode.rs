@@ -139,7 +139,7 @@ mod tests {
     }
 
     #[test]
-    fn an_encoding_that_the_bytes_do_not_tell_must_be_named() {
+    fn an_undetectable_encoding_must_be_specified() {
         // `Léon`, `Die Fälscher` on an old Mac.
         let mac = b"title\nL\x8eon\nDie F\x8alscher\n";
         assert_eq!(read(mac, None), Err("unknown-encoding"));

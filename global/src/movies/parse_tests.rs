@@ -236,7 +236,7 @@ fn the_whole_real_file_is_parsed() {
 
 /// The same films as different programs save them.
 #[test]
-fn spreadsheets_of_half_of_europe_are_read() {
+fn european_spreadsheet_formats_are_parsed() {
     let body = "Neue Filme;;;;\r\n;;;;\r\nTitel;Release Date;Laufzeit;Cast;\r\n\
                 Die Fälscher;15.03.2026;112 min;\"Karl Markovics; August Diehl\";\r\n;;;;\r\n\
                 Alien;03/04/2026;90;;\r\nMoon;;;;x\r\n";

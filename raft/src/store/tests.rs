@@ -205,7 +205,7 @@ async fn unflushed_entries_can_be_read_but_block_apply_and_votes() {
 }
 
 #[test]
-fn a_voter_waits_for_the_files_that_the_one_before_it_still_closes() {
+fn a_voter_waits_until_its_predecessor_has_closed_the_files() {
     let dir = tempfile::tempdir().unwrap();
     let before = open(dir.path(), 1).unwrap();
     let closing = std::thread::spawn(move || {

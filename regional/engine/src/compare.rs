@@ -181,7 +181,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_is_compared_first_after_a_break_and_until_nothing_is_lacking_and_it_is_up() {
+    fn comparison_runs_at_start_after_a_disconnect_and_until_the_peer_is_complete_and_up() {
         let (mut known, now) = (Known::default(), Instant::now());
         assert!(known.is_due(now, true, true));
         known.ended = Some((now, Duration::ZERO));

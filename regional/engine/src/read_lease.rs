@@ -136,7 +136,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_proof_is_as_old_as_its_question() {
+    async fn a_lease_starts_when_its_request_is_sent() {
         let lease = Arc::new(ReadLease::default());
         assert!(!lease.holds_lease(), "no region has answered");
         let began = boot_ms();
@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn nothing_is_proven_without_answers_or_after_the_reign() {
+    async fn there_is_no_lease_without_responses_or_after_the_leadership() {
         let lease = Arc::new(ReadLease::default());
         assert!(matches!(lease.confirm_now().await, Err(Unproven::Silent)));
         lease.note(boot_ms());

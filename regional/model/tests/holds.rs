@@ -6,7 +6,7 @@ use protocol_model::{all, check};
 const MOST: usize = 5_000_000;
 
 #[test]
-fn nothing_breaks_within_the_short_forms_bounds() {
+fn invariants_hold_in_the_short_configurations() {
     for (bounds, _) in all().into_iter().filter(|(_, short)| *short) {
         let (size, found) = check(&bounds, MOST);
         println!("{}: {size}", bounds.name);

@@ -151,7 +151,7 @@ fn a_majority_commits_and_the_rest_catches_up() {
 }
 
 #[test]
-fn a_quorum_of_one_is_the_same_code() {
+fn a_single_replica_is_a_quorum() {
     let mut cluster = Cluster::new(&[('a', &[])]);
     let mut leader = cluster.lead(Limits::default(), term(ballot(1, 1, 1), 'a', "a", ""));
     cluster.propose(&mut leader, "x");
@@ -186,7 +186,7 @@ fn the_later_ballot_is_chosen_over_the_longer_log_and_fetched() {
 }
 
 #[test]
-fn a_follower_far_behind_is_fed_from_the_own_store() {
+fn a_lagging_follower_catches_up_from_the_local_store() {
     let long: &[_] = &[(1, "led"), (1, "x"), (1, "y"), (1, "z")];
     let mut cluster = Cluster::new(&[('a', long), ('b', long), ('c', &[])]);
     let limits = Limits { message: 1, kept: 0, under_way: 2 };
@@ -200,7 +200,7 @@ fn a_follower_far_behind_is_fed_from_the_own_store() {
 }
 
 #[test]
-fn a_refusal_ends_the_try_wherever_it_stands() {
+fn a_rejection_ends_the_attempt_in_every_phase() {
     let mut cluster = Cluster::new(&[('a', &[]), ('b', &[]), ('c', &[])]);
     let mut leader = cluster.lead(Limits::default(), term(ballot(1, 1, 1), 'a', "abc", ""));
     cluster.lead(Limits::default(), term(ballot(2, 2, 1), 'b', "abc", ""));
@@ -215,7 +215,7 @@ fn a_refusal_ends_the_try_wherever_it_stands() {
 }
 
 #[test]
-fn an_own_outcome_unknown_is_said_again_and_counts_when_that_is_answered() {
+fn a_local_write_of_unknown_outcome_is_retried_and_counts_when_acknowledged() {
     let mut cluster = Cluster::new(&[('a', &[]), ('b', &[]), ('c', &[])]);
     let mut leader = cluster.lead(Limits::default(), term(ballot(1, 1, 1), 'a', "abc", ""));
     cluster.cut = set("abc");
@@ -239,7 +239,7 @@ fn an_own_outcome_unknown_is_said_again_and_counts_when_that_is_answered() {
 }
 
 #[test]
-fn a_change_of_replicas_needs_both_majorities_and_is_settled_after_led() {
+fn a_replica_set_change_needs_both_majorities_and_settles_once_the_show_is_led() {
     let old: &[_] = &[(1, "led"), (1, "x")];
     let mut cluster = Cluster::new(&[('a', old), ('b', old), ('c', &[]), ('d', &[])]);
     cluster.cut = set("bc");
@@ -269,7 +269,7 @@ fn a_change_of_replicas_needs_both_majorities_and_is_settled_after_led() {
 }
 
 #[test]
-fn a_late_append_cuts_nothing_and_a_stale_tail_does_not_count() {
+fn a_late_append_truncates_nothing_and_a_stale_tail_does_not_count() {
     let all: &[_] = &[(1, "led"), (1, "x"), (1, "y")];
     let mut held = store(all);
     let before = held.clone();
@@ -290,7 +290,7 @@ fn a_late_append_cuts_nothing_and_a_stale_tail_does_not_count() {
 }
 
 #[test]
-fn what_cannot_be_is_not_written() {
+fn invalid_appends_are_not_written() {
     let all: &[_] = &[(1, "led"), (1, "x")];
     let mut held = store(all);
     held.head.committed = 2;
@@ -314,7 +314,7 @@ fn what_cannot_be_is_not_written() {
 
 /// A shell may try the compare-and-set first, because the general rule would write the same.
 #[test]
-fn whatever_extend_writes_append_writes_too() {
+fn append_accepts_every_write_that_extend_accepts() {
     let logs: [&[(u64, &'static str)]; 4] =
         [&[], &[(1, "led")], &[(1, "led"), (1, "x")], &[(1, "led"), (2, "led2"), (2, "y")]];
     let mut written = 0;
@@ -341,7 +341,7 @@ fn whatever_extend_writes_append_writes_too() {
 }
 
 #[test]
-fn a_store_that_lost_its_tail_asks_both_others_before_it_votes() {
+fn a_store_that_lost_its_tail_queries_both_peers_before_it_votes() {
     let all: &[_] = &[(1, "led"), (1, "x"), (1, "y")];
     let mut cluster = Cluster::new(&[('a', all), ('b', &[(1, "led"), (1, "x")]), ('c', &[(1, "led")])]);
     let now = Standing { epoch: 2, member: true, incarnation: 4, disowned: 0 };
@@ -419,7 +419,7 @@ fn the_lease_counts_from_the_sending_and_needs_a_majority() {
 }
 
 #[test]
-fn idle_followers_hear_of_commits_within_a_heartbeat() {
+fn idle_followers_receive_commits_within_a_heartbeat() {
     let mut cluster = Cluster::new(&[('a', &[]), ('b', &[]), ('c', &[])]);
     let mut leader = cluster.lead(Limits::default(), term(ballot(1, 1, 1), 'a', "abc", ""));
     cluster.propose(&mut leader, "x");
@@ -433,7 +433,7 @@ fn idle_followers_hear_of_commits_within_a_heartbeat() {
 }
 
 #[test]
-fn a_committed_mark_is_said_again_until_its_arrival_is_answered() {
+fn a_commit_mark_is_resent_until_it_is_acknowledged() {
     let mut cluster = Cluster::new(&[('a', &[]), ('b', &[]), ('c', &[])]);
     let mut leader = cluster.lead(Limits::default(), term(ballot(1, 1, 1), 'a', "abc", ""));
     cluster.propose(&mut leader, "x");
@@ -453,7 +453,7 @@ fn a_committed_mark_is_said_again_until_its_arrival_is_answered() {
 }
 
 #[test]
-fn the_answer_to_what_left_in_the_same_millisecond_proves_no_later_mark() {
+fn a_response_to_a_request_of_the_same_millisecond_acknowledges_no_later_mark() {
     let mut cluster = Cluster::new(&[('a', &[]), ('b', &[]), ('c', &[])]);
     let mut leader = cluster.lead(Limits::default(), term(ballot(1, 1, 1), 'a', "abc", ""));
     leader.clock(1_100);
@@ -479,7 +479,7 @@ fn the_answer_to_what_left_in_the_same_millisecond_proves_no_later_mark() {
 }
 
 #[test]
-fn a_message_that_ends_before_the_committed_mark_does_not_bring_it() {
+fn a_message_that_ends_before_the_commit_mark_does_not_deliver_it() {
     let mut progress = progress::Progress::new(1);
     progress.tell(100, 5);
     progress.answered(20, 5);
@@ -489,7 +489,7 @@ fn a_message_that_ends_before_the_committed_mark_does_not_bring_it() {
 }
 
 #[test]
-fn what_is_proposed_does_not_wait_for_the_answer_to_a_heartbeat() {
+fn a_proposal_does_not_wait_for_a_heartbeat_response() {
     let mut cluster = Cluster::new(&[('a', &[]), ('b', &[]), ('c', &[])]);
     let mut leader = cluster.lead(Limits::default(), term(ballot(1, 1, 1), 'a', "abc", ""));
     cluster.propose(&mut leader, "x");
@@ -509,14 +509,14 @@ fn what_is_proposed_does_not_wait_for_the_answer_to_a_heartbeat() {
 }
 
 #[test]
-fn every_try_has_a_ballot_of_its_own() {
+fn every_attempt_has_a_unique_ballot() {
     let mut ballots = Ballots::<Small>::new(5, Strict);
     let drawn = [ballots.next(2), ballots.next(2), ballots.next(1)];
     assert_eq!(drawn, [ballot(2, 5, 1), ballot(2, 5, 2), ballot(1, 5, 3)]);
 }
 
 #[test]
-fn what_is_fetched_must_contain_the_promised_head() {
+fn fetched_entries_must_contain_the_promised_head() {
     let promised: &[_] = &[(1, "led"), (2, "led2")];
     let moved: &[_] = &[(1, "led"), (1, "other")];
     for (answered, taken) in [(promised, true), (moved, false), (&promised[..1], false)] {

@@ -37,7 +37,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_says_what_it_was_told_and_keeps_the_order() {
+    fn timestamps_round_trip_and_keep_their_order() {
         let times = [Timestamp::MIN, "1969-12-31T23:59:59.999999Z".parse().unwrap(), Timestamp::UNIX_EPOCH];
         let more = ["2026-11-20T19:30:00.123456Z".parse().unwrap(), Timestamp::MAX];
         let moments: Vec<Moment> = times.into_iter().chain(more).map(Moment::from).collect();

@@ -251,7 +251,7 @@ mod tests {
     use crate::testing::facts;
 
     #[test]
-    fn shows_of_one_hall_share_it_and_of_no_other() {
+    fn only_shows_of_the_same_hall_share_a_plan() {
         let (first, second) = (Plan::new(facts()), Plan::new(facts()));
         assert!(Arc::ptr_eq(&first.hall, &second.hall));
         let mut other = facts();

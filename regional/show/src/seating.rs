@@ -120,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn seats_are_neighbours_by_their_places_alone() {
+    fn adjacency_depends_only_on_seat_positions() {
         let level = |xs: &[f32]| standing(&xs.iter().map(|x| (*x, 3.0)).collect::<Vec<_>>());
         assert_eq!(level(&[1.0, 2.0, 3.0]), "0 1 2");
         assert_eq!(level(&[3.0, 1.0, 2.0]), "1 2 0");

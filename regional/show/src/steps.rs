@@ -259,7 +259,7 @@ mod tests {
     }
 
     #[test]
-    fn an_unknown_charge_is_asked_for_then_repeated_then_canceled() {
+    fn an_unknown_charge_is_looked_up_then_repeated_then_canceled() {
         use Call::{Cancel, Charge, Find};
         let (steps, first) = Steps::charge();
         let answers =
@@ -287,7 +287,7 @@ mod tests {
     }
 
     #[test]
-    fn what_nobody_can_say_stays_open() {
+    fn a_payment_of_unknown_outcome_stays_pending() {
         let (steps, first) = settle();
         let (made, last) = calls(steps, first, vec![unknown()]);
         assert_eq!(made, [Call::Find]);
@@ -302,7 +302,7 @@ mod tests {
     }
 
     #[test]
-    fn a_busy_provider_is_asked_again_and_does_not_fail_the_payment() {
+    fn a_busy_provider_is_retried_and_does_not_fail_the_payment() {
         use Call::{Charge, Find};
         let busy = || Err(ProviderError::Busy(Duration::from_secs(60)));
         let (steps, first) = Steps::charge();

@@ -74,7 +74,7 @@ const DAMAGES: &[(&str, &str, Damage)] = &[
 ];
 
 #[test]
-fn every_damage_is_seen_for_what_it_is() {
+fn the_checker_identifies_every_kind_of_damage() {
     let sound: Vec<History> = (1..=60)
         .map(|seed| simulation::run(seed, None, false))
         .filter(|run| run.broken.is_none())

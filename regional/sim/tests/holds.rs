@@ -6,7 +6,7 @@ use simulation::{Counts, HEALED_WITHIN, run};
 const SEEDS: u64 = 2_000;
 
 #[test]
-fn no_seed_breaks_an_invariant_and_all_that_can_happen_does() {
+fn no_seed_breaks_an_invariant_and_every_event_occurs() {
     let began = std::time::Instant::now();
     let (mut counts, mut events, mut slowest) = (Counts::default(), 0, 0);
     for seed in 1..=SEEDS {

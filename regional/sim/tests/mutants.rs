@@ -58,7 +58,7 @@ fn the_simulation_notices_when_attempts_end_with_their_callers() {
 
 /// The scripts that show that a rule is needed must not break anything while all rules hold.
 #[test]
-fn stories_break_nothing_while_all_rules_hold() {
+fn scripts_break_no_invariant_while_all_rules_are_enabled() {
     for emphasis in [Emphasis::StaleTail, Emphasis::LateAppend, Emphasis::Timeouts] {
         for seed in 1..=STORIES {
             if let Some(violation) = run_with(seed, None, Some(emphasis), false).broken {

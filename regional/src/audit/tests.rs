@@ -39,7 +39,7 @@ async fn write(test: &TestRegion, method: &str, path: &str, body: Value) -> Valu
 }
 
 #[tokio::test]
-async fn each_change_of_cinemas_and_halls_is_a_line_and_nothing_else_is() {
+async fn exactly_the_changes_of_cinemas_and_halls_are_audited() {
     let test = TestRegion::start(None).await;
     let cinema = json!({"name": "Rex", "address": "Main Street 1", "latitude": 48.0, "longitude": 2.0,
         "time_zone": "Europe/Paris", "currency": "EUR"});
@@ -113,7 +113,7 @@ async fn each_change_of_cinemas_and_halls_is_a_line_and_nothing_else_is() {
 }
 
 #[tokio::test]
-async fn global_has_each_line_once_whatever_happened_to_it_meanwhile() {
+async fn global_receives_each_line_once_despite_failures() {
     let global = FakeGlobal::start().await;
     let test = TestRegion::start(Some(&global)).await;
     let stop = CancellationToken::new();
@@ -161,7 +161,7 @@ async fn global_has_each_line_once_whatever_happened_to_it_meanwhile() {
 }
 
 #[tokio::test]
-async fn an_order_is_told_with_its_outcome_and_a_refused_one_not_at_all() {
+async fn an_operator_order_is_audited_with_its_outcome_unless_it_is_refused() {
     let test = TestRegion::start(None).await;
     let app = &test.app;
     let line =
@@ -197,7 +197,7 @@ fn by_staff(staff: UserId, command: Command) -> CommandRequest {
 }
 
 #[test]
-fn what_staff_do_to_a_show_is_told_and_what_customers_do_is_not() {
+fn staff_actions_on_a_show_are_audited_and_customer_actions_are_not() {
     let (staff, customer) = (UserId::new(), UserId::new());
     let mut stage = Stage::new();
     let (first, payment) = stage.buy(customer, &["A3", "A4"]);
@@ -367,7 +367,7 @@ fn what_staff_do_to_a_show_is_told_and_what_customers_do_is_not() {
 }
 
 #[test]
-fn what_staff_cancel_is_told_as_it_was_also_where_it_went_on_changing() {
+fn a_cancellation_by_staff_is_audited_with_the_state_at_that_time() {
     let (staff, customer) = (UserId::new(), UserId::new());
     let mut stage = Stage::new();
     let (paid, payment) = stage.buy(customer, &["A3", "A4"]);
@@ -395,7 +395,7 @@ fn what_staff_cancel_is_told_as_it_was_also_where_it_went_on_changing() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_shows_events_wait_in_the_outbox_with_the_read_models_and_survive_their_loss() {
+async fn audit_lines_are_written_with_the_read_models_and_survive_their_loss() {
     let (_server, url) = database(false).await;
     let app = process(&url, 1);
     let id = show(&app.engine).await;

@@ -197,13 +197,13 @@ mod tests {
     }
 
     #[test]
-    fn a_good_cinema_is_tidied() {
+    fn a_valid_cinema_is_normalized() {
         let cinema = good().checked().unwrap();
         assert_eq!((cinema.name.as_str(), cinema.time_zone.as_str()), ("Lichtbürg", "Europe/Berlin"));
     }
 
     #[test]
-    fn every_field_at_fault_is_named_at_once() {
+    fn all_invalid_fields_are_reported_together() {
         let bad = NewCinema {
             name: " ".into(),
             address: "a\0b".into(),
@@ -221,7 +221,7 @@ mod tests {
     }
 
     #[test]
-    fn points_are_read_or_refused() {
+    fn coordinates_are_parsed_or_rejected() {
         assert_eq!(parse_point("52.5, -13.4").unwrap(), (52.5, -13.4));
         for bad in ["", "52.5", "91,0", "0,181", "NaN,0", "0,inf", "a,b", "1,2,3"] {
             assert!(parse_point(bad).is_err(), "{bad}");
@@ -229,7 +229,7 @@ mod tests {
     }
 
     #[test]
-    fn null_takes_nothing_away() {
+    fn null_does_not_clear_a_field() {
         let patch = |text: &str| common::http::from_json::<CinemaPatch>(text.as_bytes());
         assert!(patch("{}").is_ok());
         assert_eq!(patch(r#"{"name": null}"#).unwrap_err().errors[0].field, "name");

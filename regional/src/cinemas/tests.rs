@@ -47,7 +47,7 @@ async fn a_cinema_is_created_read_and_changed() {
 }
 
 #[tokio::test]
-async fn a_hall_shows_in_its_cinema() {
+async fn a_cinema_lists_its_halls() {
     let test = TestRegion::start(None).await;
     let id = create(&test, "Rex", 48.0, 2.0).await;
     let path = format!("/v1/cinemas/{id}");
@@ -63,7 +63,7 @@ async fn a_hall_shows_in_its_cinema() {
 }
 
 #[tokio::test]
-async fn the_nearest_comes_first() {
+async fn cinemas_are_sorted_by_distance() {
     let test = TestRegion::start(None).await;
     create(&test, "Berlin", 52.5200, 13.4050).await;
     create(&test, "Paris", 48.8566, 2.3522).await;
@@ -91,7 +91,7 @@ async fn the_nearest_comes_first() {
 }
 
 #[tokio::test]
-async fn without_a_place_cinemas_come_by_name() {
+async fn without_a_location_cinemas_are_sorted_by_name() {
     let test = TestRegion::start(None).await;
     for name in ["rex", "Élysée", "Lichtburg"] {
         create(&test, name, 1.0, 1.0).await;
@@ -132,7 +132,7 @@ async fn only_a_manager_of_the_region_writes() {
 }
 
 #[tokio::test]
-async fn another_regions_cinema_is_pointed_to() {
+async fn a_request_for_another_regions_cinema_is_redirected() {
     let test = TestRegion::start(None).await;
     let there = CinemaId::new(&region("us"));
     let nowhere = CinemaId::new(&region("ap"));
@@ -156,7 +156,7 @@ async fn another_regions_cinema_is_pointed_to() {
 }
 
 #[tokio::test]
-async fn a_bad_cinema_is_refused_whole() {
+async fn an_invalid_cinema_is_rejected_entirely() {
     let test = TestRegion::start(None).await;
     let with = |field: &str, value: Value| {
         let mut body = cinema("Rex", 1.0, 1.0);
@@ -182,7 +182,7 @@ async fn a_bad_cinema_is_refused_whole() {
 }
 
 #[tokio::test]
-async fn the_document_names_no_schema_that_it_does_not_hold() {
+async fn the_api_document_defines_every_schema_that_it_references() {
     fn names(value: &Value, found: &mut Vec<String>) {
         match value {
             Value::Object(map) => {

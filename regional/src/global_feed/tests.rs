@@ -95,7 +95,7 @@ async fn known(database: &Database, id: MovieId) -> StoredFilm {
 }
 
 #[tokio::test]
-async fn a_region_starts_from_what_it_last_heard() {
+async fn a_region_starts_from_its_stored_feed_state() {
     let (database, global) = (Database::start().await, FakeGlobal::start().await);
     let key = SigningKey::generate();
     let (user, session, other) = (UserId::new(), SessionId::new(), SessionId::new());
@@ -134,7 +134,7 @@ async fn a_region_starts_from_what_it_last_heard() {
 }
 
 #[tokio::test]
-async fn a_policy_that_does_not_parse_is_refused_whole_and_the_last_one_holds() {
+async fn an_invalid_policy_is_rejected_and_the_previous_one_stays() {
     let (database, global) = (Database::start().await, FakeGlobal::start().await);
     let (key, user, session) = (SigningKey::generate(), UserId::new(), SessionId::new());
     global.publish(0, policy(4, "write"));
@@ -169,7 +169,7 @@ fn month_keys(months: &[(u32, u8)]) -> Kind {
 }
 
 #[tokio::test]
-async fn keys_of_months_outlive_a_restart_sealed_and_are_forgotten_when_they_are_not_told_again() {
+async fn month_keys_are_stored_sealed_and_deleted_when_the_feed_omits_them() {
     let (database, global) = (Database::start().await, FakeGlobal::start().await);
     let first = kept(&database);
     first.load_month_keys().await.unwrap();
@@ -209,7 +209,7 @@ async fn keys_of_months_outlive_a_restart_sealed_and_are_forgotten_when_they_are
 }
 
 #[tokio::test]
-async fn a_broken_stream_goes_on_where_it_was() {
+async fn a_broken_stream_resumes_at_its_position() {
     let (database, global) = (Database::start().await, FakeGlobal::start().await);
     let film = MovieId::new();
     global.publish(1, movie(film, 1, "Metropolis", false));
@@ -228,7 +228,7 @@ async fn a_broken_stream_goes_on_where_it_was() {
 }
 
 #[tokio::test]
-async fn what_cannot_be_used_does_not_hold_up_the_rest() {
+async fn an_invalid_change_does_not_block_later_ones() {
     let (database, global) = (Database::start().await, FakeGlobal::start().await);
     let key = SigningKey::generate();
     let (user, session) = (UserId::new(), SessionId::new());

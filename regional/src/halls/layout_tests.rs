@@ -50,14 +50,14 @@ fn a_grid_names_rows_and_places_seats() {
 }
 
 #[test]
-fn rows_are_named_on_past_two_letters() {
+fn row_labels_continue_past_two_letters() {
     for (index, name) in [(0, "A"), (25, "Z"), (26, "AA"), (701, "ZZ"), (702, "AAA"), (4999, "GJH")] {
         assert_eq!(row_name(index), name);
     }
 }
 
 #[test]
-fn a_grid_says_what_is_wrong_with_it() {
+fn an_invalid_grid_reports_its_errors() {
     assert_eq!(fields(grid(0, 0).layout()), ["grid.rows", "grid.seats"]);
     assert_eq!(fields(grid(1, 1000).layout()), ["grid.seats"]);
     assert_eq!(fields(grid(65535, 65535).layout()), ["grid.rows", "grid.seats"]);
@@ -169,7 +169,7 @@ fn the_largest_hall_passes_and_one_seat_more_does_not() {
 }
 
 #[test]
-fn faults_are_bounded() {
+fn the_number_of_reported_errors_is_bounded() {
     let rows = (0..5000).map(|_| row("A", &[(0, Standard)])).collect();
     assert_eq!(checked(Layout { rows }).unwrap_err().len(), MAX_FAULTS);
 }

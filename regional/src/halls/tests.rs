@@ -44,7 +44,7 @@ async fn a_hall_is_created_from_rows_or_a_grid() {
 }
 
 #[tokio::test]
-async fn rows_and_seats_are_called_what_cinemas_call_them() {
+async fn rows_and_seats_accept_custom_labels() {
     let test = TestRegion::start(None).await;
     let seats = |numbers: Value| -> Value {
         numbers.as_array().unwrap().iter().map(|number| json!({"number": number})).collect()
@@ -127,7 +127,7 @@ async fn a_new_layout_is_a_new_version_and_the_old_one_stays() {
 }
 
 #[tokio::test]
-async fn layouts_replaced_at_once_get_a_version_each() {
+async fn concurrent_layout_changes_get_distinct_versions() {
     let test = TestRegion::start(None).await;
     let created = hall(&test, json!({"name": "1", "grid": {"rows": 1, "seats": 1}})).await;
     let path = format!("/v1/halls/{}/layout", created.body["id"].as_str().unwrap());
@@ -142,7 +142,7 @@ async fn layouts_replaced_at_once_get_a_version_each() {
 }
 
 #[tokio::test]
-async fn bad_halls_are_refused_whole() {
+async fn invalid_halls_are_rejected_entirely() {
     let test = TestRegion::start(None).await;
     let cinema = cinema(&test).await;
     let path = format!("/v1/cinemas/{cinema}/halls");

@@ -92,7 +92,7 @@ async fn titles_are_found_in_spite_of_typos() {
 }
 
 #[tokio::test]
-async fn filters_and_orders_hold_over_pages() {
+async fn filters_and_sort_orders_apply_across_pages() {
     let region = TestRegion::start(None).await;
     catalogue(&region).await;
     let titles = async |query: &str| {
@@ -127,7 +127,7 @@ async fn filters_and_orders_hold_over_pages() {
 }
 
 #[tokio::test]
-async fn a_page_is_not_shaken_by_films_that_come_and_go() {
+async fn pagination_is_stable_while_films_are_added_and_removed() {
     let region = TestRegion::start(None).await;
     let films = catalogue(&region).await;
     let first = region.get("/v1/movies?limit=3").await;
@@ -140,7 +140,7 @@ async fn a_page_is_not_shaken_by_films_that_come_and_go() {
 }
 
 #[tokio::test]
-async fn bad_searches_are_named() {
+async fn invalid_searches_are_rejected() {
     let region = TestRegion::start(None).await;
     for (query, field) in [
         ("q=a%00b", "q"),
@@ -170,7 +170,7 @@ async fn bad_searches_are_named() {
 }
 
 #[tokio::test]
-async fn shows_to_come_are_listed_and_searched_by() {
+async fn films_list_upcoming_shows_and_are_filtered_by_them() {
     let test = TestRegion::start(None).await;
     let films = catalogue(&test).await;
     let house = house(&test).await;
@@ -204,7 +204,7 @@ async fn shows_to_come_are_listed_and_searched_by() {
 }
 
 #[tokio::test]
-async fn who_has_the_answer_already_is_told_so() {
+async fn a_client_with_the_current_response_gets_304() {
     let region = TestRegion::start(None).await;
     let films = catalogue(&region).await;
     for path in ["/v1/movies".to_owned(), format!("/v1/movies/{}", films[0].id)] {
@@ -220,7 +220,7 @@ async fn who_has_the_answer_already_is_told_so() {
 }
 
 #[tokio::test]
-async fn a_film_that_was_just_created_is_asked_for_and_kept() {
+async fn a_new_film_is_fetched_from_global_and_stored() {
     let global = FakeGlobal::start().await;
     let region = TestRegion::start(Some(&global)).await;
     let (new, gone) = (film("Brand New", None, None), film("Withdrawn", None, None));
@@ -238,7 +238,7 @@ async fn a_film_that_was_just_created_is_asked_for_and_kept() {
 }
 
 #[tokio::test]
-async fn an_unknown_film_is_uncertain_while_nobody_can_be_asked() {
+async fn an_unknown_film_is_not_reported_missing_while_global_is_down() {
     let region = TestRegion::start(None).await;
     let answer = region.get(&format!("/v1/movies/{}", MovieId::new())).await;
     assert_eq!((answer.status.as_u16(), answer.code()), (503, "catalogue-unavailable"));

@@ -24,7 +24,7 @@ fn seen(notices: &[Notice]) -> Vec<(&'static str, Recipient, Value)> {
 }
 
 #[test]
-fn who_paid_is_told_and_told_again_when_the_show_is_called_off() {
+fn a_customer_gets_notices_of_the_payment_and_of_the_shows_cancellation() {
     let (ann, bob, eve) = (UserId::new(), UserId::new(), UserId::new());
     let mut stage = Stage::new();
     let (first, _) = stage.buy(ann, &["A3", "A4"]);
@@ -63,7 +63,7 @@ fn who_paid_is_told_and_told_again_when_the_show_is_called_off() {
 }
 
 #[test]
-fn another_time_is_told_to_each_who_had_paid_for_each_reservation_once() {
+fn rescheduling_creates_one_notice_for_each_paid_reservation() {
     let (ann, bob, eve, late) = (UserId::new(), UserId::new(), UserId::new(), UserId::new());
     let mut stage = Stage::new();
     let (first, _) = stage.buy(ann, &["A3", "A4"]);
@@ -135,7 +135,7 @@ fn ticket_holders_get_a_notice_if_another_time_zone_changes_the_local_time() {
 }
 
 #[test]
-fn corrections_of_a_paid_order_are_told_to_its_customer() {
+fn corrections_of_a_paid_order_create_notices_for_its_customer() {
     let mut stage = Stage::new();
     let old = Some(Contact::new([7; 6], b"old"));
     let reservation = stage.wish(Wanted { contact: old, ..Wanted::seats(&["B3", "B4"]) }).unwrap();
@@ -156,7 +156,7 @@ fn corrections_of_a_paid_order_are_told_to_its_customer() {
 }
 
 #[test]
-fn who_has_no_account_is_told_where_an_address_was_given() {
+fn a_guest_gets_notices_only_if_an_address_was_given() {
     let mut stage = Stage::new();
     let contact = Contact::new([7; 6], &[2, 0, 0, 1]);
     for (seat, contact) in [("B3", Some(contact.clone())), ("B4", None)] {
@@ -168,7 +168,7 @@ fn who_has_no_account_is_told_where_an_address_was_given() {
 }
 
 #[tokio::test]
-async fn what_waits_comes_to_global_with_the_addresses_that_can_be_opened() {
+async fn pending_notices_reach_global_with_the_addresses_that_can_be_decrypted() {
     let global = FakeGlobal::start().await;
     let test = TestRegion::start(Some(&global)).await;
     let client = test.app.pool.get().await.unwrap();
@@ -202,7 +202,7 @@ async fn what_waits_comes_to_global_with_the_addresses_that_can_be_opened() {
 }
 
 #[tokio::test]
-async fn what_is_no_news_is_not_written_and_nothing_is_written_twice() {
+async fn old_and_duplicate_notices_are_not_written() {
     let (_server, url) = database(false).await;
     let pool = migrations::pool(&url, 1).unwrap();
     let client = pool.get().await.unwrap();

@@ -106,7 +106,7 @@ async fn owed(staff: &Caller<'_>, count: usize) -> Vec<Value> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn money_that_the_provider_does_not_refund_is_owed_until_staff_return_it() {
+async fn a_failed_refund_is_owed_until_staff_refund_manually() {
     let office = BoxOffice::open().await;
     let stop = CancellationToken::new();
     office.region.project(&stop);

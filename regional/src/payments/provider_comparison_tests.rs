@@ -107,7 +107,7 @@ async fn settled(app: &App, id: PaymentId, outcome: Outcome) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn money_that_nobody_was_told_of_is_found_and_what_cannot_be_explained_is_counted() {
+async fn unrecorded_charges_are_found_and_unexplained_differences_are_counted() {
     let (_server, url) = database(false).await;
     let books = Books::default();
     let app = process_by(&url, 1, Box::new(books.clone()));
@@ -158,7 +158,7 @@ async fn money_that_nobody_was_told_of_is_found_and_what_cannot_be_explained_is_
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_nobody_knows_of_goes_back_once_and_under_one_key_however_often_it_is_tried() {
+async fn an_unknown_charge_is_refunded_once_under_one_key_despite_retries() {
     let (_server, url) = database(false).await;
     let books = Books::default();
     let app = process_by(&url, 1, Box::new(books.clone()));
@@ -182,7 +182,7 @@ async fn what_nobody_knows_of_goes_back_once_and_under_one_key_however_often_it_
 }
 
 #[test]
-fn a_refund_that_is_under_way_is_no_difference() {
+fn a_pending_refund_is_not_a_difference() {
     let listed = |status, amount, refunded| ListedCharge {
         id: String::new(),
         status,

@@ -43,7 +43,7 @@ async fn reservation_rows(app: &App, show: ShowId) -> Vec<(Vec<u8>, String, Stri
 /// Objects created in the entries of one pass are inserted without deleting an older row; rows of all other objects
 /// are replaced.
 #[tokio::test(flavor = "multi_thread")]
-async fn read_models_folded_in_by_steps_are_those_folded_at_once() {
+async fn incremental_and_full_projection_give_the_same_read_models() {
     let (_server, url) = database(false).await;
     let app = process(&url, 1);
     let id = show(&app.engine).await;

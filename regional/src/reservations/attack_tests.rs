@@ -14,7 +14,7 @@ fn text<'a>(body: &'a Value, pointer: &str) -> &'a str {
 
 /// An employee buys a ticket by card, enters, and takes the money back; or states that a colleague got cash.
 #[tokio::test(flavor = "multi_thread")]
-async fn an_employee_sees_no_film_for_nothing() {
+async fn an_employee_cannot_obtain_free_admission() {
     let office = BoxOffice::open().await;
     let (employee, colleague) = (office.sign_in("employee"), office.sign_in("employee"));
     let path = employee.buy(&["A1"]).await;

@@ -53,13 +53,13 @@ fn seen(answer: &Answer) -> (StatusCode, Vec<(String, String)>, String) {
 }
 
 #[test]
-fn what_is_answered_past_the_layers_needs_no_permission() {
+fn routes_on_the_fast_path_are_public() {
     let stated: Vec<_> = PERMISSIONS.iter().filter(|(_, path, _)| path.ends_with("/seats")).collect();
     assert_eq!(stated, [&("GET", "/v1/shows/{id}/seats", Permission::Public)]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_map_is_the_same_past_the_layers_and_through_them() {
+async fn the_fast_path_and_the_router_return_the_same_seat_map() {
     let (_server, url) = database(false).await;
     let app = process(&url, 1);
     let id = show(&app.engine).await;
@@ -129,7 +129,7 @@ async fn a_map_is_the_same_past_the_layers_and_through_them() {
 /// Many concurrent bookings of one hall at overlapping times. Without the lock nearly every round of this test ended
 /// in a deadlock, which Postgres resolved by failing one request.
 #[tokio::test(flavor = "multi_thread")]
-async fn of_many_bookings_at_once_one_is_made_and_the_others_are_told_why() {
+async fn one_of_many_concurrent_hall_bookings_succeeds_and_the_others_get_the_reason() {
     let (_server, url) = database(false).await;
     let app = process(&url, 1);
     let region = app.region().clone();
@@ -152,7 +152,7 @@ async fn of_many_bookings_at_once_one_is_made_and_the_others_are_told_why() {
 
 /// Neither a repeated change nor a new time that overlaps the show's own booking is a conflict.
 #[tokio::test(flavor = "multi_thread")]
-async fn a_show_is_not_in_its_own_way() {
+async fn a_show_does_not_conflict_with_itself() {
     let (_server, url) = database(false).await;
     let app = process(&url, 1);
     let (hall, show) = (HallId::new(app.region()), ShowId::new(app.region()));

@@ -48,7 +48,7 @@ pub fn png(token: &str) -> anyhow::Result<Vec<u8>> {
 #[cfg(test)]
 mod tests {
     #[test]
-    fn both_forms_are_whole() {
+    fn both_image_formats_are_well_formed() {
         let svg = super::svg("token").unwrap();
         assert!(svg.contains("<svg") && svg.contains("</svg>"));
         let png = super::png("token").unwrap();

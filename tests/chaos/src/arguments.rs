@@ -109,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn words_are_understood_or_refused() {
+    fn arguments_are_parsed_or_rejected() {
         let some = parse(&["--minutes", "0.5", "--seed", "7", "--nocapture"]).unwrap().unwrap();
         assert_eq!((some.lasting, some.seed), (Duration::from_secs(30), 7));
         assert_eq!(parse(&["--rate", "9", "--minutes", "1"]).unwrap().unwrap().rate, 9);

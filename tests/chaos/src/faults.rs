@@ -187,7 +187,7 @@ mod tests {
     }
 
     #[test]
-    fn a_seed_is_a_schedule_and_an_hour_has_every_kind_often() {
+    fn a_seed_determines_the_schedule_and_an_hour_repeats_every_fault_kind() {
         let planned = schedule(7, HOUR, all);
         assert_eq!(planned, schedule(7, HOUR, all));
         assert_ne!(planned, schedule(8, HOUR, all));
@@ -211,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn the_first_fifteen_are_all_kinds_and_some_can_be_chosen() {
+    fn the_first_fifteen_faults_cover_all_kinds_and_kinds_can_be_selected() {
         let kinds: BTreeSet<&str> = schedule(3, HOUR, all)[..15].iter().map(|p| p.fault.kind()).collect();
         assert_eq!(kinds.len(), 15);
         let only = schedule(3, HOUR, |kind| kind.starts_with("cut"));

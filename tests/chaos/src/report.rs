@@ -247,7 +247,7 @@ mod tests {
     use crate::faults::Fault;
 
     #[test]
-    fn the_first_success_after_a_fault_is_counted_from_it_show_by_show() {
+    fn the_time_to_the_first_success_after_a_fault_is_measured_per_show() {
         let shows: Vec<ShowId> = (1..=3).map(|n| ShowId(uuid::Uuid::from_u128(n))).collect();
         let secs = Duration::from_secs;
         let attempt = |show: usize, start: u64, end: u64, outcome: Outcome| Attempt {

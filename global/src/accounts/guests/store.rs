@@ -215,7 +215,7 @@ mod tests {
     use crate::config::Config;
 
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-    async fn guests_are_erased_once_nobody_can_use_them() {
+    async fn guests_are_erased_once_they_cannot_sign_in() {
         let postgres = TestPostgres::shared();
         let config = Config {
             postgres_url: Secret::new(postgres.create_migrated("global", Schema::Global).await),

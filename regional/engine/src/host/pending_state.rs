@@ -50,7 +50,7 @@ mod tests {
     use show::{CommandRecord, Event};
 
     #[test]
-    fn one_that_rests_goes_on_from_what_is_committed() {
+    fn an_idle_show_resumes_from_its_committed_state() {
         let mut stage = Stage::new();
         let held = stage.reserve(UserId::new(), &["A3"]).unwrap();
         let committed = Arc::new(RwLock::new(stage.show));

@@ -82,7 +82,7 @@ mod tests {
     }
 
     #[test]
-    fn so_many_and_for_so_long() {
+    fn the_cache_is_bounded_by_size_and_age() {
         let (replay_cache, ballot) = (ReplayCache::default(), Ballot { epoch: 7, session: 1, attempt: 1 });
         let (_, of_all) = state(LONG);
         let ids: Vec<ShowId> = (0..=MOST).map(|_| ShowId::new(&"eu".parse().unwrap())).collect();

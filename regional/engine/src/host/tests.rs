@@ -29,7 +29,7 @@ use crate::{Deps, Engine};
 const SEATS: [&str; 8] = ["A1", "A2", "A3", "A4", "B1", "B2", "B3", "B4"];
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_crowd_gets_each_seat_once_and_few_commits_serve_it() {
+async fn concurrent_customers_get_each_seat_once_in_few_commits() {
     let (_server, url) = database(true).await;
     let engine = start_engine(&url, 1);
     let id = show(&engine).await;
@@ -52,7 +52,7 @@ async fn a_crowd_gets_each_seat_once_and_few_commits_serve_it() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_key_gets_its_first_answer_from_the_next_process_too() {
+async fn the_next_process_replays_the_first_response_for_a_key() {
     let (_server, url) = database(false).await;
     let first = start_engine(&url, 1);
     let id = show(&first).await;
@@ -121,7 +121,7 @@ async fn another_regions_show_is_not_led_here() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_was_acknowledged_outlives_a_killed_database() {
+async fn acknowledged_commands_survive_a_killed_database() {
     let (mut server, url) = database(true).await;
     let engine = start_engine(&url, 1);
     let id = show(&engine).await;
@@ -149,7 +149,7 @@ async fn what_was_acknowledged_outlives_a_killed_database() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_corrupt_journal_is_named_and_never_guessed() {
+async fn a_corrupt_journal_is_reported_and_not_served() {
     let (_server, url) = database(false).await;
     let engine = start_engine(&url, 1);
     let id = show(&engine).await;
@@ -201,7 +201,7 @@ async fn three_under_way(
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn several_batches_are_under_way_and_answered_in_order() {
+async fn pipelined_batches_are_answered_in_order() {
     let (_server, url) = database(false).await;
     let engine = start_engine(&url, 1);
     let id = show(&engine).await;
@@ -217,7 +217,7 @@ async fn several_batches_are_under_way_and_answered_in_order() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_is_under_way_behind_a_lost_batch_is_settled_with_it() {
+async fn batches_in_flight_behind_a_lost_batch_are_resolved_with_it() {
     let (_server, url) = database(false).await;
     let engine = start_engine(&url, 1);
     let id = show(&engine).await;
@@ -237,7 +237,7 @@ async fn what_is_under_way_behind_a_lost_batch_is_settled_with_it() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_full_mailbox_answers_at_once_and_its_content_later() {
+async fn a_full_mailbox_rejects_new_commands_and_still_answers_queued_ones() {
     let (_server, url) = database(false).await;
     let engine = start_engine(&url, 1);
     let id = show(&engine).await;

@@ -221,12 +221,12 @@ fn runner(cases: u32) -> TestRunner {
 }
 
 #[test]
-fn a_whole_journal_is_read() {
+fn an_intact_journal_is_read() {
     assert!(read(journal()).unwrap().is_some());
 }
 
 #[test]
-fn a_damaged_entry_is_named_and_nothing_is_made_of_it() {
+fn a_damaged_entry_is_reported_and_not_applied() {
     let whole = journal();
     let result = runner(1_000).run(&damage(), |damage| {
         let mut journal = whole.clone();
@@ -245,7 +245,7 @@ fn a_damaged_entry_is_named_and_nothing_is_made_of_it() {
 /// Skips the hash check, so that damaged bytes reach the decoder and the fold. Both either succeed or return an error,
 /// and never panic: on unknown seats, overflowing sums, or times out of range.
 #[test]
-fn damaged_bytes_never_panic_behind_the_hash() {
+fn damaged_bytes_with_a_valid_hash_never_panic() {
     let lines: Vec<&str> = FORMAT_1.lines().collect();
     let numbers = prop_oneof![
         Just(i64::MAX.to_string()),

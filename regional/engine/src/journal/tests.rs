@@ -98,7 +98,7 @@ async fn every_statement_about_a_journal_touches_its_own_year_only() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn years_are_made_ahead_and_what_none_takes_is_told_and_moved() {
+async fn partitions_are_created_ahead_and_rows_in_the_default_one_are_reported_and_moved() {
     let database = Database::start().await;
     let pool = &database.pool;
     let journal = Journal::new(pool.clone());
@@ -120,7 +120,7 @@ async fn years_are_made_ahead_and_what_none_takes_is_told_and_moved() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_fold_goes_on_from_what_the_journal_still_has_and_begins_anew_from_else() {
+async fn a_replay_resumes_from_a_cached_state_only_if_the_journal_contains_it() {
     let database = Database::start().await;
     let journal = Journal::new(database.pool.clone());
     let drafts = crate::testing::journals::settled_journal();

@@ -83,7 +83,7 @@ fn header(response: &Response<Bytes>, name: &str) -> String {
 }
 
 #[tokio::test]
-async fn the_rendered_map_is_what_serde_would_make_of_it() {
+async fn the_rendered_map_equals_the_output_of_serde() {
     let mut facts = facts();
     facts.rows[1].row = "Ré\"ng\\ \u{1}".into();
     let show = show_of(facts);
@@ -110,7 +110,7 @@ async fn the_rendered_map_is_what_serde_would_make_of_it() {
 }
 
 #[tokio::test]
-async fn a_version_is_rendered_once_and_told_apart_by_its_tags() {
+async fn a_version_is_rendered_once_and_has_distinct_etags() {
     let mut facts = facts();
     let kind = facts.rows[1].seats[0].kind;
     facts.rows[1].seats = (1..=200).map(|number| show::PlanSeat::new(number, kind)).collect();
@@ -153,7 +153,7 @@ async fn a_version_is_rendered_once_and_told_apart_by_its_tags() {
 }
 
 #[test]
-fn gzip_is_sent_to_whom_takes_it() {
+fn gzip_is_sent_only_to_clients_that_accept_it() {
     for (accept, expected) in [
         ("gzip", ContentCoding::Gzip),
         ("br, GZIP;q=0.5", ContentCoding::Gzip),
@@ -186,7 +186,7 @@ fn listen(seat_map: &Arc<LiveSeatMap>, seen: Option<u64>) -> BodyDataStream<Even
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn every_watcher_ends_with_the_state_however_fast_it_changes() {
+async fn every_watcher_reaches_the_final_state_under_rapid_changes() {
     let show = show_of(facts());
     let seat_map = live_of(&show);
     let mut watchers: Vec<_> = (0..50).map(|_| listen(&seat_map, None)).collect();
@@ -230,7 +230,7 @@ async fn every_watcher_ends_with_the_state_however_fast_it_changes() {
 }
 
 #[tokio::test]
-async fn whoever_comes_back_hears_what_it_missed_and_nothing_twice() {
+async fn a_reconnecting_watcher_receives_each_missed_change_once() {
     let show = show_of(facts());
     let seat_map = live_of(&show);
     for seq in 2..=5 {
@@ -255,7 +255,7 @@ async fn whoever_comes_back_hears_what_it_missed_and_nothing_twice() {
 }
 
 #[tokio::test]
-async fn the_slow_are_let_go_and_the_end_is_told() {
+async fn slow_watchers_are_disconnected_and_the_end_is_announced() {
     let show = show_of(facts());
     let seat_map = live_of(&show);
     let (mut slow, mut quick) = (listen(&seat_map, None), listen(&seat_map, None));
@@ -273,7 +273,7 @@ async fn the_slow_are_let_go_and_the_end_is_told() {
 }
 
 #[tokio::test]
-async fn other_prices_make_another_map_and_watchers_begin_anew() {
+async fn a_price_change_replaces_the_map_and_resets_watchers() {
     let mut show = show_of(facts());
     let seat_map = live_of(&show);
     let mut watcher = listen(&seat_map, None);

@@ -124,7 +124,7 @@ mod tests {
     use crate::testing::region;
 
     #[test]
-    fn a_region_has_caught_up_when_all_others_say_so_after_it_was_lost() {
+    fn a_lost_region_has_caught_up_when_all_peers_confirm_it_afterwards() {
         let [eu, us] = ["eu", "us"].map(region);
         let mut comparisons = Comparisons::default();
         let has = |comparisons: &Comparisons, others: &[&RegionName]| {
@@ -154,7 +154,7 @@ mod tests {
     }
 
     #[test]
-    fn alone_it_lacks_what_its_own_store_lost() {
+    fn a_single_region_is_behind_only_by_its_own_data_loss() {
         let caught_up = CaughtUp::default();
         assert!(caught_up.get());
         caught_up.set_whole(false);

@@ -93,7 +93,7 @@ fn signal(postgres: &TestPostgres, signal: Signal) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_region_is_well_only_while_its_own_postgres_takes_writes() {
+async fn a_region_is_healthy_only_while_its_postgres_accepts_writes() {
     let voter = Voter::start();
     let start = || tokio::task::spawn_blocking(TestPostgres::start);
     let (eu_postgres, us_postgres) = (start().await.unwrap(), start().await.unwrap());

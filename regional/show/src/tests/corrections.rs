@@ -62,7 +62,7 @@ fn a_show_follows_its_cinema_and_its_film_until_it_begins() {
 }
 
 #[test]
-fn other_prices_apply_to_what_is_sold_from_then_on() {
+fn new_prices_apply_only_to_later_sales() {
     let mut stage = Stage::new();
     let (ada, bob) = (UserId::new(), UserId::new());
     let child = vec![("A3".to_owned(), Some("child".to_owned())), ("B1".to_owned(), None)];
@@ -95,7 +95,7 @@ fn other_prices_apply_to_what_is_sold_from_then_on() {
 }
 
 #[test]
-fn another_seat_limit_takes_no_seats_away() {
+fn a_new_seat_limit_keeps_existing_reservations() {
     let mut stage = Stage::new();
     let ada = UserId::new();
     let held = stage.reserve(ada, &["A3", "A4", "B1"]).unwrap();
@@ -141,7 +141,7 @@ fn staff_cannot_give_themselves_better_seats() {
 
 /// Otherwise the new ticket would let a second person in.
 #[test]
-fn who_was_admitted_stays_admitted_after_a_move() {
+fn an_admitted_visitor_stays_admitted_after_a_move() {
     let mut stage = Stage::new();
     let (id, _) = stage.buy(UserId::new(), &["A3"]);
     let old = stage.ticket(id);

@@ -13,7 +13,7 @@ fn from(origin: u64, seats: &[&str]) -> Wanted {
 }
 
 #[test]
-fn a_customer_has_a_limit_and_staff_have_none_but_leave_their_name() {
+fn customers_have_a_seat_limit_and_staff_who_exceed_it_are_recorded() {
     let mut stage = Stage::new();
     let (ada, bob) = (UserId::new(), UserId::new());
     stage.reserve(ada, &["A3", "A4", "B1", "B2"]).unwrap();
@@ -32,7 +32,7 @@ fn a_customer_has_a_limit_and_staff_have_none_but_leave_their_name() {
 }
 
 #[test]
-fn what_staff_change_over_the_limit_leaves_their_name() {
+fn a_change_by_staff_above_the_limit_records_the_employee() {
     let mut facts = facts();
     facts.max_seats_per_customer = Some(2);
     facts.single_gap_rule = true;
@@ -52,7 +52,7 @@ fn what_staff_change_over_the_limit_leaves_their_name() {
 
 /// Otherwise anyone could find out how many seats the owner of an address has, or use up the owner's limit.
 #[test]
-fn an_address_that_nobody_has_verified_counts_for_nobody() {
+fn an_unverified_address_counts_toward_no_limit() {
     let mut stage = Stage::new();
     let ada = UserId::new();
     // A partner sells to someone who gives Ada's address. Together with her own seats this exceeds the limit.
@@ -100,7 +100,7 @@ fn one_address_has_as_many_seats_as_ten_customers() {
 /// Tries everything that might extend a hold: changes of seats, declined payments, and a payment that starts
 /// at the moment when the last one failed.
 #[test]
-fn no_sequence_moves_the_end_of_a_hold() {
+fn no_command_sequence_extends_a_hold() {
     let mut stage = Stage::new();
     let id = stage.reserve(UserId::new(), &["A3"]).unwrap();
     let deadline = stage.reservation(id).expires_at;
@@ -128,7 +128,7 @@ fn no_sequence_moves_the_end_of_a_hold() {
 /// A customer who starts a new hold whenever the last one ends, for any seat, is refused after some time, so
 /// that others can buy.
 #[test]
-fn who_never_pays_cannot_hold_for_ever() {
+fn a_customer_cannot_hold_seats_indefinitely_without_paying() {
     let mut stage = Stage::new();
     let ada = UserId::new();
     let began = stage.now;
@@ -233,7 +233,7 @@ fn one_address_holds_half_of_the_hall_at_most_and_then_others_there_must_pay_fir
 }
 
 #[test]
-fn who_pays_is_not_held_to_the_limit_on_holds() {
+fn paying_customers_are_exempt_from_the_hold_limit() {
     let mut stage = Stage::new();
     let ada = UserId::new();
     for seat in ["A3", "A4", "B1"] {

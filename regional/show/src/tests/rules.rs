@@ -3,7 +3,7 @@
 use super::*;
 
 #[test]
-fn no_two_reservations_have_one_id() {
+fn reservation_ids_are_unique() {
     let mut stage = Stage::new();
     let first = stage.reserve(UserId::new(), &["A3"]).unwrap();
     let again = |seat: &str| Reserve {
@@ -34,7 +34,7 @@ fn no_two_reservations_have_one_id() {
 }
 
 #[test]
-fn money_that_no_entry_tells_of_goes_back_once() {
+fn a_charge_without_a_journal_entry_is_refunded_once() {
     let mut stage = Stage::new();
     let (_, paid) = stage.buy(UserId::new(), &["A3"]);
     let stray = PaymentId::new(stage.show.id(), stage.now, 7);
@@ -61,7 +61,7 @@ fn seats_are_taken_all_or_none() {
 }
 
 #[test]
-fn absurd_wishes_are_named() {
+fn invalid_seat_requests_get_specific_refusals() {
     let mut stage = Stage::new();
     let ada = UserId::new();
     assert_eq!(stage.reserve(ada, &[]).unwrap_err(), Refusal::NoSeats);
@@ -84,7 +84,7 @@ fn absurd_wishes_are_named() {
 }
 
 #[test]
-fn a_hold_lapses_by_an_event_and_is_not_payable_after() {
+fn a_hold_expires_by_an_event_and_cannot_be_paid_afterwards() {
     let mut stage = Stage::new();
     let id = stage.reserve(UserId::new(), &["A3"]).unwrap();
     stage.pass(599);
@@ -97,7 +97,7 @@ fn a_hold_lapses_by_an_event_and_is_not_payable_after() {
 }
 
 #[test]
-fn what_ran_out_while_nobody_led_has_a_minute_more() {
+fn a_hold_that_expired_without_a_leader_gets_a_minute_of_grace() {
     let mut stage = Stage::new();
     let early = stage.reserve(UserId::new(), &["A3"]).unwrap();
     stage.pass(30);
@@ -126,7 +126,7 @@ fn what_ran_out_while_nobody_led_has_a_minute_more() {
 }
 
 #[test]
-fn a_payment_that_fails_long_after_leaves_no_grace() {
+fn a_payment_that_fails_long_after_the_deadline_gets_no_grace() {
     let mut stage = Stage::new();
     let id = stage.reserve(UserId::new(), &["A3"]).unwrap();
     let payment = stage.start_payment(id, Method::Card).unwrap();
@@ -140,7 +140,7 @@ fn a_payment_that_fails_long_after_leaves_no_grace() {
 }
 
 #[test]
-fn a_payment_under_way_holds_the_seats_past_the_deadline() {
+fn a_pending_payment_holds_the_seats_past_the_deadline() {
     let mut stage = Stage::new();
     let id = stage.reserve(UserId::new(), &["A3", "A4"]).unwrap();
     let payment = stage.start_payment(id, Method::Card).unwrap();
@@ -182,7 +182,7 @@ fn lapsed_with_money_to_come(stage: &mut Stage) -> (ReservationId, PaymentId) {
 }
 
 #[test]
-fn money_that_comes_too_late_goes_back_whole() {
+fn a_charge_that_arrives_too_late_is_refunded_in_full() {
     let mut stage = Stage::new();
     let (id, payment) = lapsed_with_money_to_come(&mut stage);
     stage.reserve(UserId::new(), &["A3"]).unwrap();
@@ -194,7 +194,7 @@ fn money_that_comes_too_late_goes_back_whole() {
 }
 
 #[test]
-fn money_that_comes_late_takes_the_same_seats_again_if_all_are_free() {
+fn a_late_charge_retakes_the_same_seats_if_all_are_free() {
     let mut stage = Stage::new();
     let (id, payment) = lapsed_with_money_to_come(&mut stage);
     stage.settle(payment, Outcome::Completed);
@@ -205,7 +205,7 @@ fn money_that_comes_late_takes_the_same_seats_again_if_all_are_free() {
 }
 
 #[test]
-fn cash_and_nothing_to_pay_complete_at_once() {
+fn cash_and_free_orders_complete_immediately() {
     let mut stage = Stage::new();
     let id = stage.reserve(UserId::new(), &["A3"]).unwrap();
     stage.start_payment(id, Method::Cash).unwrap();
@@ -219,7 +219,7 @@ fn cash_and_nothing_to_pay_complete_at_once() {
 }
 
 #[test]
-fn what_goes_back_follows_the_tiers() {
+fn refund_amounts_follow_the_tiers() {
     let mut stage = Stage::new();
     let (ada, bob, eve) = (UserId::new(), UserId::new(), UserId::new());
     let (early, paid) = stage.buy(ada, &["A3"]);
@@ -239,7 +239,7 @@ fn what_goes_back_follows_the_tiers() {
 }
 
 #[test]
-fn some_seats_of_a_paid_reservation_can_go() {
+fn a_paid_reservation_can_be_canceled_in_part() {
     let mut stage = Stage::new();
     let (id, paid) = stage.buy(UserId::new(), &["A3", "A4", "B1"]);
     stage.cancel(id, Some(&["A4"]), false).unwrap();
@@ -269,7 +269,7 @@ fn refunds_never_exceed_what_was_paid() {
 }
 
 #[test]
-fn what_the_provider_does_not_refund_is_owed_until_staff_return_it() {
+fn a_failed_refund_is_owed_until_staff_refund_manually() {
     let mut stage = Stage::new();
     let (id, payment) = stage.buy(UserId::new(), &["A3", "A4"]);
     let books = |stage: &Stage| {
@@ -309,7 +309,7 @@ fn what_the_provider_does_not_refund_is_owed_until_staff_return_it() {
 /// The refund of an unclaimed payment may fail at first. When it succeeds later, the seats that another
 /// payment paid for must stay sold.
 #[test]
-fn giving_back_a_second_payment_leaves_the_tickets_of_the_first() {
+fn refunding_a_second_payment_keeps_the_tickets_of_the_first() {
     let mut stage = Stage::new();
     let (id, slow) = timed_out(&mut stage, &["A3"]);
     let paid = stage.start_payment(id, Method::Card).unwrap();
@@ -332,7 +332,7 @@ fn giving_back_a_second_payment_leaves_the_tickets_of_the_first() {
 
 /// Two payments for one reservation. The first succeeds late and is refunded, and the second pays.
 #[test]
-fn money_given_back_does_not_stand_in_the_way_of_the_next() {
+fn a_refunded_payment_does_not_block_the_next_one() {
     let mut stage = Stage::new();
     let (id, slow) = timed_out(&mut stage, &["A3"]);
     let second = stage.start_payment(id, Method::Card).unwrap();
@@ -347,7 +347,7 @@ fn money_given_back_does_not_stand_in_the_way_of_the_next() {
 /// A payment for three seats failed, one seat was canceled, and the rest expired. The late payment must not
 /// buy the canceled seat again.
 #[test]
-fn late_money_for_more_than_was_last_held_goes_back() {
+fn a_late_charge_for_more_than_the_last_held_seats_is_refunded() {
     let mut stage = Stage::new();
     let (id, payment) = timed_out(&mut stage, &["B1", "B2", "B3"]);
     stage.cancel(id, Some(&["B3"]), false).unwrap();
@@ -360,7 +360,7 @@ fn late_money_for_more_than_was_last_held_goes_back() {
 
 /// The same, but the payment began after the cancellation, so its amount matches the seats held last.
 #[test]
-fn late_money_takes_again_what_was_last_held() {
+fn a_late_charge_retakes_the_last_held_seats() {
     let mut stage = Stage::new();
     let id = stage.reserve(UserId::new(), &["B1", "B2", "B3"]).unwrap();
     stage.cancel(id, Some(&["B3"]), false).unwrap();
@@ -374,7 +374,7 @@ fn late_money_takes_again_what_was_last_held() {
 
 /// Seats that were canceled and taken again count once. A late payment must handle them.
 #[test]
-fn late_money_for_seats_that_were_changed_to_and_fro_is_settled() {
+fn a_late_charge_is_settled_after_seats_were_changed_and_changed_back() {
     let mut stage = Stage::new();
     let (id, payment) = timed_out(&mut stage, &["B1", "B2", "B3"]);
     stage.cancel(id, Some(&["B3"]), false).unwrap();
@@ -436,7 +436,7 @@ fn seats_change_in_one_step_and_the_deadline_stays() {
 }
 
 #[test]
-fn a_key_does_one_thing_once_for_a_day() {
+fn an_idempotency_key_applies_to_one_command_for_a_day() {
     let mut stage = Stage::new();
     let asked = |stage: &mut Stage, seat: &str, body: u8| {
         let id = ReservationId::new(stage.show.plan.facts.show, stage.now, stage.chance());
@@ -498,7 +498,7 @@ fn odd_and_even() -> PlanRow {
 }
 
 #[test]
-fn odd_and_even_seats_are_beside_each_other_as_they_stand() {
+fn odd_and_even_seats_are_adjacent_by_position() {
     let mut facts = facts();
     facts.single_gap_rule = true;
     facts.max_seats_per_customer = None;
@@ -522,7 +522,7 @@ fn odd_and_even_seats_are_beside_each_other_as_they_stand() {
 }
 
 #[test]
-fn rows_and_numbers_stay_apart_in_the_names_of_seats() {
+fn seat_labels_separate_row_and_number() {
     let mut facts = facts();
     let row = |name: &str| PlanRow { separator: "-".into(), ..standing(name, [(1, 1.0), (11, 2.0)]) };
     facts.rows = vec![row("1"), row("11"), PlanRow::new("Ä", vec![PlanSeat::new(1, SeatType::Standard)])];
@@ -550,7 +550,7 @@ fn the_best_seats_are_side_by_side_near_the_middle() {
 }
 
 #[test]
-fn the_best_seats_leave_no_orphan_while_that_can_be_helped() {
+fn the_best_seats_leave_no_orphan_if_possible() {
     let mut stage = Stage::of(hall(1, 5));
     // The middle would leave two single seats; either side leaves two adjacent ones.
     let taken = best(&mut stage, 3, None).unwrap();
@@ -574,7 +574,7 @@ fn a_hundred_and_sixty_buyers_fill_eight_thousand_seats() {
 /// For any group sizes and cancellations, a request for at most as many seats as are free must succeed, also
 /// under the rule against single gaps.
 #[test]
-fn who_wants_the_best_is_refused_only_when_fewer_are_free() {
+fn a_best_seat_request_is_refused_only_if_too_few_seats_are_free() {
     for single_gap_rule in [false, true] {
         let mut facts = hall(12, 15);
         facts.single_gap_rule = single_gap_rule;
@@ -600,7 +600,7 @@ fn who_wants_the_best_is_refused_only_when_fewer_are_free() {
 }
 
 #[test]
-fn where_no_row_has_room_the_best_are_near_each_other() {
+fn the_best_seats_are_close_together_if_no_row_has_room() {
     let mut stage = Stage::of(hall(2, 4));
     stage.reserve(UserId::new(), &["A2", "A3", "B2"]).unwrap();
     assert_eq!(best(&mut stage, 3, None).unwrap(), ["A4", "B3", "B4"]);
@@ -616,7 +616,7 @@ fn a_general_request_never_gets_accessible_seats() {
 }
 
 #[test]
-fn a_companion_is_never_alone() {
+fn a_companion_seat_requires_its_accessible_seat() {
     let mut stage = Stage::new();
     let ada = UserId::new();
     assert_eq!(stage.reserve(ada, &["A2"]).unwrap_err(), Refusal::CompanionAlone(vec!["A2".into()]));
@@ -630,7 +630,7 @@ fn a_companion_is_never_alone() {
 }
 
 #[test]
-fn no_single_seat_is_left_between_where_the_show_has_the_rule() {
+fn single_seat_gaps_are_refused_if_the_show_forbids_them() {
     let mut facts = hall(1, 8);
     facts.single_gap_rule = true;
     let mut stage = Stage::of(facts);
@@ -645,7 +645,7 @@ fn no_single_seat_is_left_between_where_the_show_has_the_rule() {
 }
 
 #[test]
-fn blocked_seats_are_off_sale_until_they_are_not() {
+fn blocked_seats_are_off_sale_until_unblocked() {
     let mut stage = Stage::new();
     let names = |seats: &[&str]| seats.iter().map(|s| (*s).to_owned()).collect::<Vec<_>>();
     let block = |seats: &[&str]| Command::Block { seats: names(seats), reason: "broken".into() };
@@ -663,7 +663,7 @@ fn blocked_seats_are_off_sale_until_they_are_not() {
 }
 
 #[test]
-fn a_show_may_move_until_it_begins() {
+fn a_show_can_be_rescheduled_until_it_begins() {
     let mut stage = Stage::new();
     let change =
         |starts_at| Command::ChangeShow(ChangeShow { starts_at: Some(starts_at), ..ChangeShow::default() });
@@ -677,7 +677,7 @@ fn a_show_may_move_until_it_begins() {
 }
 
 #[test]
-fn a_canceled_show_pays_everybody_back_a_few_at_a_time() {
+fn a_canceled_show_refunds_all_orders_in_batches() {
     let mut stage = Stage::new();
     let bought: Vec<_> = ["A3", "A4", "B1"].map(|seat| stage.buy(UserId::new(), &[seat])).to_vec();
     let held = stage.reserve(UserId::new(), &["B2"]).unwrap();

@@ -171,7 +171,7 @@ fn the_sample_has_every_kind_of_event() {
 }
 
 #[test]
-fn what_is_not_whole_is_refused() {
+fn damaged_entries_are_rejected() {
     let whole = encode(&Stage::new().journal[0]);
     assert!(decode(FORMAT, &whole).is_ok());
     assert!(decode(FORMAT + 1, &whole).is_err());

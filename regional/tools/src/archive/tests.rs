@@ -142,7 +142,7 @@ fn lines_in(path: &Path, show: ShowId) -> (Archived, Vec<Line>) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_show_leaves_for_a_file_while_its_host_runs_and_comes_back_hash_for_hash() {
+async fn a_show_is_archived_while_it_is_led_and_restored_with_the_same_hashes() {
     let stage = Stage::start().await;
     let (show, reservation) = stage.show().await;
     stage.caught_up().await;
@@ -202,7 +202,7 @@ async fn a_show_leaves_for_a_file_while_its_host_runs_and_comes_back_hash_for_ha
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_is_open_or_corrupt_is_left_and_named() {
+async fn unsettled_and_corrupt_shows_are_skipped_and_reported() {
     let stage = Stage::start().await;
     let (settled, _) = stage.show().await;
     let (held, _) = stage.show().await;
@@ -234,7 +234,7 @@ async fn what_is_open_or_corrupt_is_left_and_named() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn killed_at_every_step_each_show_is_whole_here_or_there() {
+async fn after_a_kill_at_any_step_each_show_is_complete_in_the_database_or_the_archive() {
     let stage = Stage::start().await;
     let mut shows = BTreeSet::new();
     for _ in 0..3 {
@@ -268,7 +268,7 @@ async fn killed_at_every_step_each_show_is_whole_here_or_there() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn who_writes_between_the_file_and_the_removal_keeps_the_show() {
+async fn a_write_between_export_and_removal_keeps_the_show() {
     let stage = Stage::start().await;
     let (show, _) = stage.show().await;
     stage.caught_up().await;

@@ -53,7 +53,7 @@ fn run(region: &TestRegion) -> (CancellationToken, tokio::task::JoinHandle<()>) 
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_is_not_committed_is_never_projected() {
+async fn uncommitted_entries_are_never_projected() {
     let region = TestRegion::start(None).await;
     let drafts = settled_journal();
     let last = i64::try_from(drafts.len()).unwrap();
@@ -83,7 +83,7 @@ async fn what_is_not_committed_is_never_projected() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_follower_that_was_away_catches_up_from_where_it_stood() {
+async fn a_returning_follower_catches_up_from_its_position() {
     let region = TestRegion::start(None).await;
     let last = i64::try_from(settled_journal().len()).unwrap();
     let mut shows = Vec::new();

@@ -116,7 +116,7 @@ const DAMAGED_ROWS: &[(&str, Rule, &str)] = &[
 ];
 
 #[tokio::test(flavor = "multi_thread")]
-async fn damaged_rows_are_each_told() {
+async fn each_damaged_row_is_reported() {
     let region = TestRegion::start(None).await;
     let pool = &region.app.pool;
     let mut shows = Vec::new();
@@ -263,7 +263,7 @@ const LIES: &[(&str, Rule, Tamper)] = &[
 ];
 
 #[tokio::test(flavor = "multi_thread")]
-async fn journals_that_lie_are_each_told() {
+async fn each_inconsistent_journal_is_reported() {
     let database = Database::start().await;
     let whole = write(&database.pool, &settled_journal()).await;
     let mut shows = Vec::new();
@@ -281,7 +281,7 @@ async fn journals_that_lie_are_each_told() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn regions_that_disagree_are_told_and_a_shorter_journal_is_not() {
+async fn diverging_regions_are_reported_and_a_shorter_journal_is_not() {
     let (eu, us) = (Database::start().await, Database::start().await);
     let (same, shorter, forked) = (settled_journal(), settled_journal(), settled_journal());
     let mut other = forked.clone();

@@ -187,7 +187,7 @@ mod tests {
     use tokio::net::TcpListener;
 
     #[test]
-    fn strings_are_found_wherever_they_stand() {
+    fn strings_are_found_at_any_position() {
         assert_eq!(find(b"ab\r\n\r\ncd", b"\r\n\r\n", 0), Some(2));
         assert_eq!(find(b"\r\n\r\n", b"\r\n\r\n", 0), Some(0));
         assert_eq!(find(b"\r\n\r\n", b"\r\n", 1), Some(2));

@@ -148,7 +148,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn seats_have_names_of_their_own() {
+    fn seat_labels_are_unique() {
         let names: std::collections::BTreeSet<String> = (0..5_000).map(seat_name).collect();
         assert_eq!(names.len(), 5_000);
         assert!(

@@ -216,7 +216,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn where_nobody_listens_the_connection_ends_after_a_round_trip() {
+    async fn a_connection_to_a_closed_port_ends_after_a_round_trip() {
         let (links, unused) = (Links::new(CUSTOMERS + 1), common::loopback::unused_address().unwrap());
         let (wan, listener) = (Wan::new(links), TcpListener::bind("127.77.0.9:0").await.unwrap());
         wan.change(|links| links.round_trip(CUSTOMERS, 0, TRIP));

@@ -133,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cut_is_one_way_loss_is_by_chance_and_both_heal() {
+    fn cuts_are_one_way_loss_is_random_and_both_heal() {
         let mut links = Links::new(2);
         links.round_trip(0, 1, 40 * MS);
         links.change(0, 1, |link| link.cut = true);

@@ -12,7 +12,7 @@ fn headers(mark: impl FnOnce(&mut HeaderMap)) -> HeaderMap {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_leader_that_may_be_replaced_refuses_nothing_and_denies_nothing() {
+async fn a_leader_without_a_lease_returns_no_refusal_and_no_not_found() {
     let platform = Platform::start().await;
     let show = platform.show().await;
     platform.booked("eu", show, "A1").await;

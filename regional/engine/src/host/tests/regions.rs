@@ -13,7 +13,7 @@ use super::platform::{NAMES, Platform, strand};
 use super::*;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn what_the_others_have_before_the_own_store_is_told_again_when_it_has_come() {
+async fn a_commit_is_announced_again_when_the_local_store_has_it() {
     let platform = Platform::start().await;
     let show = platform.show().await;
     platform.booked("eu", show, "A1").await;
@@ -72,7 +72,7 @@ async fn a_booking_needs_two_of_three_regions() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_region_that_was_away_catches_up_with_shows_that_rest_too() {
+async fn a_returning_region_also_catches_up_on_idle_shows() {
     let platform = Platform::start().await;
     let show = platform.show().await;
     platform.agree(show).await;
@@ -93,7 +93,7 @@ async fn a_region_that_was_away_catches_up_with_shows_that_rest_too() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_a_region_lacks_is_found_though_nobody_remembers_it() {
+async fn comparison_finds_missing_entries_that_no_process_tracks() {
     let mut platform = Platform::start().await;
     let mut shows = Vec::new();
     for _ in 0..20 {
@@ -127,7 +127,7 @@ async fn what_a_region_lacks_is_found_though_nobody_remembers_it() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_a_deposed_leader_left_open_is_settled_by_its_key_at_the_next() {
+async fn the_next_leader_resolves_open_commands_by_their_keys() {
     let platform = Platform::start().await;
     let show = platform.show().await;
     platform.booked("eu", show, "A1").await;
@@ -202,7 +202,7 @@ async fn a_takeover_that_ended_half_way_is_repeated() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn nothing_acknowledged_is_lost_while_the_lead_wanders_and_links_break() {
+async fn acknowledged_commands_survive_leader_changes_and_broken_links() {
     let env = |name: &str| std::env::var(name).ok().and_then(|text| text.parse::<u64>().ok());
     let seed = env("REGIONS_SEED").unwrap_or_else(rand::random);
     let seconds = env("REGIONS_SECONDS").unwrap_or(5);

@@ -17,7 +17,7 @@ use super::load::{Book, Tell, count_leaderships, customers, ledgers};
 use super::*;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn two_processes_sell_the_same_shows_and_both_get_on() {
+async fn two_processes_that_sell_the_same_shows_both_make_progress() {
     let seconds = std::env::var("TWO_SECONDS").ok().and_then(|text| text.parse().ok()).unwrap_or(3);
     let least = Duration::from_secs(seconds);
     let (_server, url) = database(true).await;
@@ -76,7 +76,7 @@ async fn two_processes_sell_the_same_shows_and_both_get_on() {
 /// Gateways send all requests for a show to one process of its region. When they change to another process,
 /// the previous one still has the watchers, but receives no commands by which it would detect the new leader.
 #[tokio::test(flavor = "multi_thread")]
-async fn watchers_are_let_go_when_another_process_leads() {
+async fn watchers_are_disconnected_when_another_process_leads() {
     let (_server, url) = database(false).await;
     let [before, after] = [1, 2].map(|session| start_engine(&url, session));
     let id = show(&before).await;

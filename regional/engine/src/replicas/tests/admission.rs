@@ -43,7 +43,7 @@ async fn off(
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_process_that_starts_on_an_older_store_has_its_incarnation_counted_on_first() {
+async fn starting_on_an_older_store_raises_the_incarnation_first() {
     let voter = Voter::start();
     let server = tokio::task::spawn_blocking(TestPostgres::start).await.unwrap();
     server.create_migrated("eu", Schema::Regional).await;

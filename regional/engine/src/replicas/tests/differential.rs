@@ -225,7 +225,7 @@ fn name(answer: &Answer) -> &'static str {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn postgres_answers_as_memory_does() {
+async fn the_postgres_replica_responds_like_the_memory_replica() {
     let number = |name: &str| std::env::var(name).ok().and_then(|text| text.parse::<u64>().ok());
     let seeds: Vec<u64> = match number("REPLICA_SEED") {
         Some(seed) => vec![seed],

@@ -49,7 +49,7 @@ fn some_show() -> ShowId {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_was_answered_outlives_a_crash_of_postgres() {
+async fn acknowledged_writes_survive_a_crash_of_postgres() {
     let region = Region::start().await;
     let (b, stop) = (ballot(1, 1, 1), Arc::new(AtomicBool::new(false)));
     // Appends to four shows as fast as possible, and repeats unanswered requests as leaders do. Each show gets more than
@@ -93,7 +93,7 @@ async fn what_was_answered_outlives_a_crash_of_postgres() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_store_that_went_back_in_time_answers_nothing_until_it_has_recovered() {
+async fn a_rolled_back_store_does_not_respond_until_it_has_recovered() {
     let region = Region::start().await;
     let (show, later_show, b) = (some_show(), some_show(), ballot(1, 1, 1));
     let (message, first) = append(show, b, Mark::default(), &["kept"], 0);
@@ -162,7 +162,7 @@ async fn a_store_that_went_back_in_time_answers_nothing_until_it_has_recovered()
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_a_disowned_store_took_for_committed_goes_and_is_projected_anew() {
+async fn a_disowned_store_discards_its_commits_and_is_projected_again() {
     let database = crate::testing::Database::start().await;
     let (standings, b) = (Fixed::member(), ballot(1, 1, 1));
     let store = store(&database.pool, standings.clone(), Guard::default());
@@ -240,7 +240,7 @@ async fn a_show_with_broken_rows_fails_alone() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_archived_show_is_refused_for_good() {
+async fn an_archived_show_is_refused_permanently() {
     let database = crate::testing::Database::start().await;
     let (store, show) = (store(&database.pool, Fixed::member(), Guard::default()), some_show());
     let (message, _) = append(show, ballot(1, 1, 1), Mark::default(), &["one"], 0);

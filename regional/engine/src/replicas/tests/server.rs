@@ -80,7 +80,7 @@ fn code(error: &anyhow::Error) -> Code {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn whoever_claims_another_regions_name_is_refused_and_whoever_has_no_certificate_is_not_heard() {
+async fn peers_with_a_wrong_region_name_or_without_a_certificate_are_rejected() {
     let database = crate::testing::Database::start().await;
     let authority = Authority::new().unwrap();
     let of = |name: &str| authority.tls(&Holder::Regional(region(name))).unwrap();
@@ -102,7 +102,7 @@ async fn whoever_claims_another_regions_name_is_refused_and_whoever_has_no_certi
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_cannot_be_taken_is_refused_and_counted_and_the_rest_goes_on() {
+async fn invalid_requests_are_rejected_and_counted_without_affecting_others() {
     let database = crate::testing::Database::start().await;
     let port = Port::open("eu", database.pool.clone()).await;
     for (from, to, reason) in [("us", "ap", "stranger"), ("eu", "eu", "stranger"), ("xx", "eu", "stranger")] {
@@ -173,7 +173,7 @@ async fn an_oversized_message_is_counted() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_peer_that_remembers_more_than_the_store_is_believed() {
+async fn a_higher_store_position_reported_by_a_peer_is_trusted() {
     let database = crate::testing::Database::start().await;
     let port = Port::open("eu", database.pool.clone()).await;
     let (sending, mut receiving) = port.with(hello("us", "eu")).await.unwrap();
@@ -195,7 +195,7 @@ async fn a_peer_that_remembers_more_than_the_store_is_believed() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_store_that_nobody_can_tell_what_it_lost_waits_for_its_operators_word() {
+async fn a_store_without_peers_to_recover_from_waits_for_an_operator() {
     let database = crate::testing::Database::start().await;
     let port = Port::open("ap", database.pool.clone()).await;
     let show = some_show();
@@ -269,7 +269,7 @@ impl Records for FixedRecords {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_store_that_lost_its_tail_is_told_by_the_others_and_votes_again() {
+async fn a_store_that_lost_its_tail_recovers_from_peers_and_votes_again() {
     let server = TestPostgres::shared();
     let mut ports = BTreeMap::new();
     for name in REGIONS {

@@ -28,7 +28,7 @@ fn read(message: &proto::Request) -> Result<ShowRequest, wire::BadMessage> {
 }
 
 #[test]
-fn requests_come_as_they_went() {
+fn requests_round_trip() {
     let show = show();
     for request in some_requests(show) {
         let asked = read(&wire::show_request(show, request.clone())).unwrap();
@@ -37,7 +37,7 @@ fn requests_come_as_they_went() {
 }
 
 #[test]
-fn answers_come_as_they_went() {
+fn responses_round_trip() {
     let show = show();
     let (message, last) = append(show, ballot(1, 2, 3), Mark::default(), &["a", "b"], 0);
     let head = Head { incarnation: 3, promised: ballot(2, 2, 2), last: last.clone(), committed: 1 };
@@ -61,7 +61,7 @@ fn answers_come_as_they_went() {
 }
 
 #[test]
-fn what_does_not_fit_is_refused() {
+fn malformed_messages_are_rejected() {
     let show = show();
     let whole = |change: fn(&mut proto::Request)| {
         let mut message = wire::show_request(show, some_requests(show).remove(2));
@@ -105,7 +105,7 @@ fn a_hello_of_another_version_is_refused() {
 }
 
 #[test]
-fn the_hash_of_an_entry_is_the_journals() {
+fn an_entry_has_the_same_hash_as_in_the_journal() {
     let show = show();
     let entry = Mark::default().next(ballot(1, 2, 3), payload(show, "[]"));
     let hash = crate::journal::chain(&[], show, 1, ballot(1, 2, 3), 1, b"[]");
