@@ -13,9 +13,9 @@ use crate::fault::Result;
 use crate::feed::Feed;
 use crate::keys::KeyRing;
 use crate::language::{self, Texts};
-use crate::mail::sender::WakeSignal;
 use crate::passwords::Passwords;
 use crate::throttle::Throttle;
+use crate::wake::WakeSignal;
 
 const POOL_SIZE: usize = 32;
 const FEED_POOL_SIZE: usize = 8;

@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::accounts::rules;
 use crate::mail::MailConfig;
+use crate::passwords::Argon2Config;
 use crate::sms::SmsConfig;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -45,34 +46,6 @@ pub struct Config {
     pub bootstrap_admin: BootstrapAdmin,
     pub mail: MailConfig,
     pub sms: SmsConfig,
-}
-
-/// Cost of a password hash (RFC 9106). After an increase, each hash is renewed at the next sign-in.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default, deny_unknown_fields)]
-pub struct Argon2Config {
-    pub memory_kib: u32,
-    pub iterations: u32,
-    pub parallelism: u32,
-    /// How many hashes are computed concurrently; 0 means half the number of cores.
-    pub at_once: u32,
-    /// How many requests may wait for a hash; further requests get a 503.
-    pub max_waiting: u32,
-}
-
-impl Default for Argon2Config {
-    fn default() -> Self {
-        Self { memory_kib: 19_456, iterations: 2, parallelism: 1, at_once: 0, max_waiting: 200 }
-    }
-}
-
-impl Argon2Config {
-    pub fn at_once(&self) -> usize {
-        match self.at_once {
-            0 => std::thread::available_parallelism().map_or(1, |cores| (usize::from(cores) / 2).max(1)),
-            n => n as usize,
-        }
-    }
 }
 
 /// The admin to create at the start when there is none. If all fields are empty, none is created.

@@ -4,14 +4,11 @@
 use std::time::Duration;
 
 use arc_swap::ArcSwap;
-use axum::extract::State;
 use common::authz::jwt::{Jwk, JwkSet, SigningKey};
-use common::http::Json;
 use common::seal::SealingKey;
 use deadpool_postgres::{GenericClient, Pool};
 use jiff::Timestamp;
 
-use crate::app::App;
 use crate::fault::{Fault, Result};
 use crate::feed::store::{self, FullState};
 use crate::{audit, db};
@@ -140,12 +137,4 @@ pub async fn published_keys(db: &impl GenericClient) -> Result<JwkSet> {
     let rows = db::rows(db, sql, &[]).await?;
     let keys = rows.iter().filter_map(|r| r.get::<_, &[u8]>(0).try_into().ok());
     Ok(JwkSet { keys: keys.map(Jwk::ed25519).collect() })
-}
-
-/// The public keys that verify access tokens.
-#[utoipa::path(get, path = "/.well-known/jwks.json", tag = "auth", operation_id = "get_jwks",
-    responses((status = 200, description = "Current and previous signing keys (RFC 7517)", body = JwkSet)))]
-pub async fn jwks(State(app): State<App>) -> Result<Json<JwkSet>> {
-    let db = app.db().await?;
-    Ok(Json(published_keys(&db).await?))
 }

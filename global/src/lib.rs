@@ -13,6 +13,7 @@ mod config;
 mod db;
 mod fault;
 mod feed;
+mod jwks;
 mod keys;
 mod language;
 mod mail;
@@ -28,6 +29,7 @@ mod sms;
 mod start;
 mod throttle;
 mod upkeep;
+mod wake;
 
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
@@ -44,8 +46,9 @@ use tokio_util::task::TaskTracker;
 use tonic::transport::Server;
 use tonic::transport::server::TcpIncoming;
 
-pub use config::{Argon2Config, BootstrapAdmin, Config};
+pub use config::{BootstrapAdmin, Config};
 pub use mail::MailConfig;
+pub use passwords::Argon2Config;
 pub use sms::SmsConfig;
 
 use crate::app::App;

@@ -11,10 +11,10 @@ use std::time::{Duration, Instant};
 use argon2::password_hash::phc::PasswordHash;
 use argon2::{Algorithm, Argon2, Params, PasswordHasher, PasswordVerifier, Version};
 use common::{Problem, text};
+use serde::{Deserialize, Serialize};
 use tokio::sync::Semaphore;
 use unicode_normalization::UnicodeNormalization;
 
-use crate::config::Argon2Config;
 use crate::metrics::METRICS;
 
 /// The minimum duration of a failed attempt, as a multiple of the time that a hash takes on an idle machine. It
@@ -24,7 +24,33 @@ const MAX_FAILURE_DELAY: Duration = Duration::from_secs(1);
 /// Requests that wait longer are rejected; otherwise the queue would only grow.
 const MAX_WAIT: Duration = Duration::from_secs(5);
 
+/// Cost of a password hash (RFC 9106). After an increase, each hash is renewed at the next sign-in.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Argon2Config {
+    pub memory_kib: u32,
+    pub iterations: u32,
+    pub parallelism: u32,
+    /// How many hashes are computed concurrently; 0 means half the number of cores.
+    pub at_once: u32,
+    /// How many requests may wait for a hash; further requests get a 503.
+    pub max_waiting: u32,
+}
+
+impl Default for Argon2Config {
+    fn default() -> Self {
+        Self { memory_kib: 19_456, iterations: 2, parallelism: 1, at_once: 0, max_waiting: 200 }
+    }
+}
+
 impl Argon2Config {
+    pub fn at_once(&self) -> usize {
+        match self.at_once {
+            0 => std::thread::available_parallelism().map_or(1, |cores| (usize::from(cores) / 2).max(1)),
+            n => n as usize,
+        }
+    }
+
     pub(crate) fn params(&self) -> Result<Params, argon2::Error> {
         Params::new(self.memory_kib, self.iterations, self.parallelism, None)
     }

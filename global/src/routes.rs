@@ -13,7 +13,7 @@ use crate::accounts::{api_keys, auth, email, guests, me, password, phone, recove
 use crate::app::App;
 use crate::movies::{handlers as movies, import};
 use crate::policy::handlers as policies;
-use crate::{audit, keys};
+use crate::{audit, jwks};
 
 pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/auth/signup", Public),
@@ -87,8 +87,8 @@ fn documented() -> OpenApiRouter<App> {
         .routes(routes!(users::enable))
         .routes(routes!(users::set_roles))
         .routes(routes!(policies::list, policies::add, policies::remove))
-        .routes(routes!(audit::list))
-        .routes(routes!(keys::jwks))
+        .routes(routes!(audit::handlers::list))
+        .routes(routes!(jwks::jwks))
         .routes(routes!(movies::create))
         .routes(routes!(movies::update, movies::delete))
         .merge(large)

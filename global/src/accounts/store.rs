@@ -12,6 +12,7 @@ use uuid::Uuid;
 use super::User;
 use crate::db;
 use crate::fault::Result;
+use crate::sms::codes;
 
 /// An account, including the fields that only this service may see.
 pub struct Account {
@@ -271,7 +272,7 @@ pub async fn remove_phone(db: &impl GenericClient, id: UserId) -> Result<()> {
     let sql = "UPDATE users SET phone = NULL, phone_verified = false, phone_verified_by_owner = false,
                                 sms = false, version = version + 1 WHERE id = $1";
     db::run(db, sql, &[&id.0]).await?;
-    db::run(db, "DELETE FROM phone_codes WHERE user_id = $1", &[&id.0]).await?;
+    codes::delete(db, id).await?;
     Ok(())
 }
 
@@ -337,7 +338,7 @@ pub async fn erase(db: &impl GenericClient, id: UserId) -> Result<i64> {
                                 token_version = token_version + 1, version = version + 1
                WHERE id = $1 RETURNING token_version";
     let version = db::one(db, sql, &[&id.0]).await?.get(0);
-    db::run(db, "DELETE FROM phone_codes WHERE user_id = $1", &[&id.0]).await?;
+    codes::delete(db, id).await?;
     // Sessions contain devices and IP addresses.
     db::run(db, "DELETE FROM sessions WHERE user_id = $1", &[&id.0]).await?;
     Ok(version)

@@ -4,6 +4,7 @@
 //! for writes of others. When the position advances, each stream reads what follows its own position. `global`
 //! applies its own feed to its own [`Authority`], so that every change takes effect in the same way.
 
+mod reader;
 pub mod server;
 pub mod store;
 
@@ -98,7 +99,7 @@ impl Feed {
         out: &mpsc::Sender<Update>,
         stop: &CancellationToken,
     ) -> Result<(), Fault> {
-        let opening = store::opening_batch(&self.0.pool, &self.0.sealing, after, wanted).await?;
+        let opening = reader::opening_batch(&self.0.pool, &self.0.sealing, after, wanted).await?;
         let mut at = opening.up_to;
         for update in opening.updates {
             if out.send(update).await.is_err() {
@@ -110,7 +111,7 @@ impl Feed {
         beat.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
         loop {
             if *head.borrow_and_update() > at {
-                let batch = store::read(&self.0.pool, &self.0.sealing, at, wanted, BATCH).await?;
+                let batch = reader::read(&self.0.pool, &self.0.sealing, at, wanted, BATCH).await?;
                 at = batch.up_to;
                 // Followers need the new position even if they want none of these updates.
                 for update in batch.updates.into_iter().chain([heartbeat(at)]) {

@@ -1,21 +1,16 @@
-//! The feed in Postgres: positions, revocations, the versions of what is sent in full, and reading all of it in
-//! order.
+//! The feed in Postgres: positions, revocations, and the versions of the states that are sent in full.
 //!
 //! Invariant: a transaction allocates positions while it holds the lock on the row of `feed_head`, and they
 //! become visible when it commits. So positions appear in order, and a reader that has reached N has missed
 //! nothing below N.
 
-use common::authz::jwt::JwkSet;
 use common::feed::Wanted;
-use common::proto::feed::{self as proto, Update, revocation, update};
-use common::seal::SealingKey;
 use common::{SessionId, UserId};
 use deadpool_postgres::{GenericClient, Pool};
 use jiff::Timestamp;
-use tokio_postgres::IsolationLevel;
 
+use crate::db;
 use crate::fault::Result;
-use crate::{db, keys, movies, person_keys, policy};
 
 /// Every transaction that writes to the feed takes this lock first and holds it to its end, so these
 /// transactions cannot deadlock.
@@ -33,7 +28,7 @@ pub enum FullState {
 }
 
 impl FullState {
-    fn name(self) -> &'static str {
+    pub(super) fn name(self) -> &'static str {
         match self {
             Self::Policy => "policy",
             Self::Keys => "keys",
@@ -42,9 +37,9 @@ impl FullState {
     }
 
     /// In sending order: the month keys come first, so that a follower that can verify tokens has them already.
-    const ALL: [Self; 3] = [Self::MonthKeys, Self::Policy, Self::Keys];
+    pub(super) const ALL: [Self; 3] = [Self::MonthKeys, Self::Policy, Self::Keys];
 
-    fn is_wanted(self, wanted: Wanted) -> bool {
+    pub(super) fn is_wanted(self, wanted: Wanted) -> bool {
         self != Self::MonthKeys || wanted.month_keys
     }
 }
@@ -118,12 +113,6 @@ pub async fn purge(db: &impl GenericClient) -> Result<u64> {
     db::run(db, "DELETE FROM revocations WHERE expires_at < now()", &[]).await
 }
 
-/// Updates in order, and the position up to which they are complete.
-pub struct Batch {
-    pub updates: Vec<Update>,
-    pub up_to: i64,
-}
-
 /// Continues the feed after a position that is known outside and that the database has forgotten, because it was restored
 /// from a backup. Everything gets a new position and a higher version, so that every follower receives it again and
 /// replaces what it has. Otherwise followers would ignore changes until the positions and versions had caught up.
@@ -153,109 +142,4 @@ pub async fn continue_after(pool: &Pool, known: i64) -> Result<()> {
     let sql = "UPDATE feed_wholes SET version = version + $1, position = $2";
     db::run(&tx, sql, &[&FORGOTTEN_MAX, &last]).await?;
     Ok(tx.commit().await?)
-}
-
-/// The first updates of a stream: the present state of what is sent in full, marked with the follower's own
-/// position. Also returns the position to continue from.
-pub async fn opening_batch(pool: &Pool, sealing: &SealingKey, after: i64, wanted: Wanted) -> Result<Batch> {
-    let mut client = pool.get().await?;
-    if after > head(&client).await? {
-        drop(client);
-        continue_after(pool, after).await?;
-        client = pool.get().await?;
-    }
-    let tx = snapshot(&mut client).await?;
-    let head = head(&tx).await?;
-    let after = if (0..=head).contains(&after) { after } else { 0 };
-    let mut updates = Vec::new();
-    for state in FullState::ALL.into_iter().filter(|state| state.is_wanted(wanted)) {
-        if version(&tx, state).await?.is_some() {
-            updates.push(read_full_state(&tx, sealing, state, after).await?);
-        }
-    }
-    Ok(Batch { updates, up_to: after })
-}
-
-/// Reads the updates after a position, about `limit` of each kind at most.
-pub async fn read(
-    pool: &Pool,
-    sealing: &SealingKey,
-    after: i64,
-    wanted: Wanted,
-    limit: i64,
-) -> Result<Batch> {
-    let mut client = pool.get().await?;
-    let tx = snapshot(&mut client).await?;
-    let mut up_to = head(&tx).await?;
-
-    let mut updates = revocations(&tx, after, limit).await?;
-    cap_position(&mut up_to, &updates, limit);
-    if wanted.movies {
-        let films = movies::store::changed_after(&tx, after, limit).await?;
-        cap_position(&mut up_to, &films, limit);
-        updates.extend(films);
-    }
-    let sql = "SELECT name, position FROM feed_wholes WHERE position > $1";
-    for row in db::rows(&tx, sql, &[&after]).await? {
-        let state = FullState::ALL.into_iter().find(|state| state.name() == row.get::<_, &str>(0));
-        if let Some(state) = state.filter(|state| state.is_wanted(wanted)) {
-            updates.push(read_full_state(&tx, sealing, state, row.get(1)).await?);
-        }
-    }
-    updates.retain(|u| u.position <= up_to);
-    updates.sort_by_key(|u| u.position);
-    Ok(Batch { updates, up_to })
-}
-
-/// If a kind reached the limit, the batch is complete only up to the last update of that kind.
-fn cap_position(up_to: &mut i64, updates: &[Update], limit: i64) {
-    if i64::try_from(updates.len()).is_ok_and(|n| n >= limit) {
-        *up_to = updates.last().map_or(*up_to, |u| u.position.min(*up_to));
-    }
-}
-
-async fn snapshot(client: &mut deadpool_postgres::Object) -> Result<deadpool_postgres::Transaction<'_>> {
-    let builder = client.build_transaction().isolation_level(IsolationLevel::RepeatableRead).read_only(true);
-    Ok(builder.start().await?)
-}
-
-async fn revocations(db: &impl GenericClient, after: i64, limit: i64) -> Result<Vec<Update>> {
-    let sql = "SELECT position, session_id, user_id, min_version, expires_at FROM revocations
-               WHERE position > $1 AND expires_at > now() ORDER BY position LIMIT $2";
-    let rows = db::rows(db, sql, &[&after, &limit]).await?;
-    let update = |row: &tokio_postgres::Row| {
-        let who = match row.get::<_, Option<_>>("session_id") {
-            Some(id) => revocation::Who::SessionId(SessionId(id).to_string()),
-            None => revocation::Who::User(proto::UserVersion {
-                user_id: UserId(row.get("user_id")).to_string(),
-                min_version: row.get("min_version"),
-            }),
-        };
-        let expires_at = row.get::<_, Timestamp>("expires_at").as_second();
-        let revocation = proto::Revocation { who: Some(who), expires_at };
-        Update { position: row.get("position"), update: Some(update::Update::Revocation(revocation)) }
-    };
-    Ok(rows.iter().map(update).collect())
-}
-
-async fn read_full_state(
-    db: &impl GenericClient,
-    sealing: &SealingKey,
-    state: FullState,
-    position: i64,
-) -> Result<Update> {
-    let update = match state {
-        FullState::Policy => {
-            let version = version(db, state).await?.unwrap_or_default();
-            let rules = policy::store::load(db).await?;
-            update::Update::Policy(rules.into_feed(version))
-        }
-        FullState::Keys => {
-            let jwks: JwkSet = keys::published_keys(db).await?;
-            let jwks = serde_json::to_string(&jwks).expect("keys are plain data");
-            update::Update::Keys(proto::Keys { jwks })
-        }
-        FullState::MonthKeys => update::Update::MonthKeys(person_keys::month_keys(db, sealing).await?),
-    };
-    Ok(Update { position, update: Some(update) })
 }

@@ -7,7 +7,6 @@ use std::time::Duration;
 
 use jiff::{SignedDuration, Timestamp};
 use lettre::message::Mailbox;
-use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 
 use super::outbox::{self, Channel, Claimed, Kind, Outcome};
@@ -24,20 +23,6 @@ use crate::notices::of_kind;
 const POLL: Duration = Duration::from_secs(1);
 const LONGEST_PAUSE_SECS: f64 = 600.0;
 const GIVE_UP_AFTER: SignedDuration = SignedDuration::from_hours(72);
-
-/// Wakes a sender.
-#[derive(Clone, Default)]
-pub struct WakeSignal(Arc<Notify>);
-
-impl WakeSignal {
-    pub fn wake(&self) {
-        self.0.notify_one();
-    }
-
-    pub async fn notified(&self) {
-        self.0.notified().await;
-    }
-}
 
 /// Sends mail about accounts and measures the outbox, until `stop` is cancelled.
 pub async fn run(app: App, transport: Option<Arc<Transport>>, stop: CancellationToken) {

@@ -18,20 +18,6 @@ pub struct PositionedRecord {
     pub group: CommandRecord,
 }
 
-/// Selects the groups of an entry that may result in audit lines and, if `notices` is set, in notices to customers.
-pub fn relevant_records<'a>(
-    seq: u64,
-    groups: impl IntoIterator<Item = &'a CommandRecord>,
-    notices: bool,
-) -> impl Iterator<Item = PositionedRecord> {
-    let is_audited = |group: &CommandRecord| group.by.is_some() && group.events.iter().any(Event::is_audited);
-    let causes_notices =
-        move |group: &CommandRecord| notices && group.events.iter().any(crate::notices::causes_notices);
-    let of_people =
-        groups.into_iter().enumerate().filter(move |(_, group)| is_audited(group) || causes_notices(group));
-    of_people.map(move |(index, group)| PositionedRecord { seq, index, group: group.clone() })
-}
-
 /// The audit lines of a group. `show` is the state after the group, or any later state.
 pub fn lines(show: &Show, audited: &PositionedRecord) -> Vec<Line> {
     let PositionedRecord { seq, index, group } = audited;

@@ -23,7 +23,7 @@ use jiff::Timestamp;
 use serde_json::Value;
 use tokio::sync::Notify;
 
-pub use events::{PositionedRecord, event_id, lines, relevant_records};
+pub use events::{PositionedRecord, event_id, lines};
 pub use order::RegistryCommandRecord;
 pub use outbox::put;
 pub use sender::run;

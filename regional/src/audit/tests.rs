@@ -18,6 +18,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::*;
 use crate::app::App;
+use crate::projection::records::relevant_records;
 use crate::testing::{FakeGlobal, TestRegion, process, wait_until};
 
 /// The lines in the outbox, in order: action, target, before, after, address.

@@ -7,7 +7,7 @@ mod store;
 #[cfg(test)]
 mod tests;
 
-pub use store::search_key;
+pub use store::update_search_keys;
 
 use axum::extract::State;
 use axum::response::Response;

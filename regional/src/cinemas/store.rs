@@ -156,3 +156,20 @@ pub async fn by_distance(
     let rows = client.query(&statement, &parameters).await?;
     rows.iter().map(|row| Ok((cinema(row, region)?, row.try_get("distance_m")?))).collect()
 }
+
+/// Replaces outdated search keys; returns their number.
+pub async fn update_search_keys(client: &impl GenericClient) -> Result<u64, Error> {
+    let select = "SELECT id, name, address, name_key, search_key, version FROM cinemas";
+    let update = "UPDATE cinemas SET name_key = $3, search_key = $4 WHERE id = $1 AND version = $2";
+    let mut updated = 0;
+    for cinema in client.query(select, &[]).await? {
+        let name: &str = cinema.get("name");
+        let (name_key, search_key) = (fold(name), search_key(name, cinema.get("address")));
+        let (old_name_key, old_search_key): (&str, &str) = (cinema.get("name_key"), cinema.get("search_key"));
+        if (name_key.as_str(), search_key.as_str()) != (old_name_key, old_search_key) {
+            let (id, version): (Uuid, i64) = (cinema.get("id"), cinema.get("version"));
+            updated += client.execute(update, &[&id, &version, &name_key, &search_key]).await?;
+        }
+    }
+    Ok(updated)
+}

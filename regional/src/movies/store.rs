@@ -6,6 +6,7 @@ use common::catalogue::Movie;
 use common::text::fold;
 use deadpool_postgres::GenericClient;
 use tokio_postgres::{Error, Row};
+use uuid::Uuid;
 
 /// The columns of searches and look-ups, in the order of [`movie`].
 pub const COLUMNS: &str = "id, title, release_date, runtime_min, rating, genre, director, distributor, \
@@ -82,4 +83,35 @@ pub async fn put(client: &impl GenericClient, movie: &Movie, deleted: bool) -> R
         )
         .await?;
     Ok(())
+}
+
+/// Films that are read at once.
+const BATCH: i64 = 5_000;
+
+/// Replaces outdated search keys; returns their number.
+pub async fn update_search_keys(client: &impl GenericClient) -> Result<u64, Error> {
+    let select = "SELECT id, title, title_key FROM movies WHERE id > $1 ORDER BY id LIMIT $2";
+    // A film that changes meanwhile gets its new key with the change.
+    let update = "UPDATE movies m SET title_key = n.key
+                  FROM unnest($1::uuid[], $2::text[], $3::text[]) AS n (id, title, key)
+                  WHERE m.id = n.id AND m.title = n.title";
+    let (mut updated, mut last) = (0, Uuid::nil());
+    loop {
+        let films = client.query(select, &[&last, &BATCH]).await?;
+        let Some(film) = films.last() else { return Ok(updated) };
+        last = film.get("id");
+        let (mut ids, mut titles, mut keys) = (Vec::<Uuid>::new(), Vec::<&str>::new(), Vec::new());
+        for film in &films {
+            let title: &str = film.get("title");
+            let key = fold(title);
+            if key != film.get::<_, &str>("title_key") {
+                ids.push(film.get("id"));
+                titles.push(title);
+                keys.push(key);
+            }
+        }
+        if !ids.is_empty() {
+            updated += client.execute(update, &[&ids, &titles, &keys]).await?;
+        }
+    }
 }

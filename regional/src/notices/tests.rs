@@ -8,7 +8,7 @@ use show::{Cancel, ChangeShow, Command, CommandRequest, Contact, CorrectableFact
 use tokio_util::sync::CancellationToken;
 
 use super::*;
-use crate::audit::relevant_records;
+use crate::projection::records::relevant_records;
 use crate::testing::{FakeGlobal, TestRegion, wait_until};
 
 fn told(stage: &Stage, notices_wanted: bool) -> Vec<Notice> {

@@ -9,6 +9,7 @@
 //! are then rebuilt.
 
 mod queue;
+pub(crate) mod records;
 mod rows;
 #[cfg(test)]
 mod tests;
@@ -247,7 +248,7 @@ impl Projector {
         let mut entries = std::pin::pin!(self.journal.entries(show, before, upto).await?);
         while let Some(entry) = entries.try_next().await? {
             last = entry.seq;
-            audited.extend(audit::relevant_records(entry.seq, &entry.groups, self.queue.sends_notices()));
+            audited.extend(records::relevant_records(entry.seq, &entry.groups, self.queue.sends_notices()));
         }
         // An entry may be committed by a majority of the regions before this region's store has it.
         anyhow::ensure!(last == upto, "the journal ends at {last} here, but {upto} is committed");
@@ -271,7 +272,11 @@ impl Projector {
             state = Show::fold(state, entry.seq, &entry.groups).map_err(anyhow::Error::msg)?;
             if entry.seq > before {
                 entry.groups.iter().for_each(|group| touched.add(group));
-                audited.extend(audit::relevant_records(entry.seq, &entry.groups, self.queue.sends_notices()));
+                audited.extend(records::relevant_records(
+                    entry.seq,
+                    &entry.groups,
+                    self.queue.sends_notices(),
+                ));
             }
         }
         Ok(state.map(|state| (state, touched, audited)))

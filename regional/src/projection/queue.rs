@@ -13,7 +13,7 @@ use common::{PaymentId, RefundId, ReservationId, ShowId, TicketId};
 use show::{CommandRecord, Event};
 use tokio::sync::{Notify, watch};
 
-use crate::audit::{self, PositionedRecord};
+use crate::audit::PositionedRecord;
 
 /// If more objects than this are pending, the whole show is rewritten instead.
 const MOST_TOUCHED: usize = 20_000;
@@ -107,7 +107,7 @@ impl ProjectionQueue {
         let groups = groups.iter().map(Arc::as_ref);
         let mut touched = Touched::default();
         groups.clone().for_each(|group| touched.add(group));
-        let audited = audit::relevant_records(seq, groups, self.0.sends_notices).collect();
+        let audited = super::records::relevant_records(seq, groups, self.0.sends_notices).collect();
         let span = Span { after: seq - 1, upto: seq, touched, audited };
         self.put(show, Pending { span: Some(span), since: Instant::now() });
     }

@@ -10,7 +10,7 @@ use rand::seq::SliceRandom;
 use rand::{Rng, SeedableRng};
 use serde::Serialize;
 
-use crate::namespaces::REGIONS;
+use crate::places::REGIONS;
 
 /// An index into [`REGIONS`].
 pub type Region = usize;

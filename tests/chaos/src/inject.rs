@@ -17,8 +17,9 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::time::Instant;
 
 use crate::faults::{Fault, Region, SMALL_DISK, Stopped};
-use crate::namespaces::{GLOBAL, REGIONS, call};
-use crate::print_progress;
+use crate::namespaces::call;
+use crate::places::{GLOBAL, REGIONS};
+use crate::progress::print_progress;
 use crate::setup::Operator;
 use crate::wan::Wan;
 

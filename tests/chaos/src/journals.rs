@@ -12,7 +12,7 @@ use regional_tools::verify::Store;
 use serde::Deserialize;
 use show::Event;
 
-use crate::namespaces::REGIONS;
+use crate::places::REGIONS;
 
 /// The regions' databases, in the order of [`REGIONS`].
 pub fn stores(run: &Run) -> anyhow::Result<Vec<Store>> {

@@ -16,6 +16,8 @@ mod journals;
 mod judge;
 mod load;
 mod namespaces;
+mod places;
+mod progress;
 mod record;
 mod report;
 mod run;
@@ -26,6 +28,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 pub use arguments::Arguments;
+use progress::print_progress;
 
 /// The whole program. `marquee` finds the executable from which the platform is started, if the arguments name none.
 #[must_use]
@@ -58,9 +61,4 @@ pub fn main(marquee: impl FnOnce() -> anyhow::Result<PathBuf>) -> ExitCode {
             ExitCode::FAILURE
         }
     }
-}
-
-/// Prints a progress message.
-fn print_progress(text: &str) {
-    eprintln!("chaos: {text}");
 }

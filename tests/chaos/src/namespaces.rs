@@ -20,13 +20,8 @@ use marquee::launcher::{Site, Sites};
 use rustix::thread::{LinkNameSpaceType, move_into_link_name_space};
 use tappers::{Interface, Tun};
 
+use crate::places::{CUSTOMERS, GLOBAL, PLACES, REGIONS, address, last};
 use crate::wan::{Links, Wan, tun};
-
-pub const REGIONS: [&str; 3] = ["eu", "us", "ap"];
-/// The indices of the places: first the regions, then `global`, then the customers.
-pub const GLOBAL: usize = 3;
-pub const CUSTOMERS: usize = 4;
-const PLACES: usize = 5;
 
 /// Round-trip times between two places in milliseconds.
 pub type RoundTrips = [(usize, usize, u64); 6];
@@ -39,28 +34,6 @@ const INSIDE: &str = "CHAOS_INSIDE";
 const PROGRAM: &str = "E2E_PROGRAM";
 const DEVICE: &str = "wan0";
 const PATIENCE: Duration = Duration::from_secs(5);
-
-fn address(place: usize) -> Ipv4Addr {
-    Ipv4Addr::from([10, 77, 0, last(place)])
-}
-
-/// The last byte of a place's address.
-fn last(place: usize) -> u8 {
-    u8::try_from(place + 1).unwrap_or(u8::MAX)
-}
-
-/// The place with this address.
-pub fn place_at(address: [u8; 4]) -> Option<usize> {
-    match address {
-        [10, 77, 0, last] => usize::from(last).checked_sub(1).filter(|place| *place < PLACES),
-        _ => None,
-    }
-}
-
-/// The place with this name: a region or `global`.
-pub fn place_named(name: &str) -> Option<usize> {
-    if name == "global" { Some(GLOBAL) } else { REGIONS.iter().position(|region| *region == name) }
-}
 
 /// How places are separated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -86,17 +59,17 @@ pub fn inside(
     let missing = missing();
     if loopback || missing.is_some() {
         if let Some(missing) = missing {
-            crate::print_progress(&format!("network namespaces require {missing}"));
+            crate::progress::print_progress(&format!("network namespaces require {missing}"));
         }
         // The proxies find the caller of a connection in the kernel's tables.
         if Path::new("/proc/net/tcp").exists() {
-            crate::print_progress(
+            crate::progress::print_progress(
                 "using loopback with proxies between the regions, without the fault `fill-disk`",
             );
             return work(Separation::Proxies);
         }
         ensure!(!wanted, "separate regions require Linux");
-        crate::print_progress("NOT RUN: separate regions require Linux");
+        crate::progress::print_progress("NOT RUN: separate regions require Linux");
         return Ok(true);
     }
     let own = std::env::current_exe()?;

@@ -9,7 +9,8 @@ use common::ShowId;
 use serde::Serialize;
 
 use crate::faults::{FILL_DISK, Planned};
-use crate::namespaces::{REGIONS, Separation};
+use crate::namespaces::Separation;
+use crate::places::REGIONS;
 use crate::record::{Attempt, Kind, Outcome};
 
 /// A fault that was injected.

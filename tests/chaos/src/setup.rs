@@ -14,7 +14,7 @@ use marquee::launcher::Run;
 use reqwest::StatusCode;
 use serde_json::{Value, json};
 
-use crate::namespaces::REGIONS;
+use crate::places::REGIONS;
 
 pub const SHOWS: usize = 20;
 const CUSTOMERS: usize = 100;

@@ -11,6 +11,7 @@ pub mod copies;
 pub mod link;
 pub mod peers;
 pub mod recovery;
+mod recovery_queue;
 pub mod server;
 pub mod store;
 #[cfg(test)]

@@ -4,8 +4,8 @@
 //! Invariants: a show's record is read linearizably, after the store's incarnation is known. A replica that has
 //! recovered already is never restored again: the store checks that in the transaction that restores.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet, VecDeque};
-use std::sync::{Arc, Mutex};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::sync::Arc;
 use std::time::Duration;
 
 use common::tls::Tls;
@@ -13,7 +13,7 @@ use common::{RegionName, ShowId};
 use deadpool_postgres::Pool;
 use raft::client::{RegistryClient, RegistryView};
 use replication::{Alone, Ballot, Recovery, RecoveryEffect, Restore, Strict, Term};
-use tokio::sync::{Notify, mpsc};
+use tokio::sync::mpsc;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
@@ -40,59 +40,6 @@ const PATIENCE: Duration = Duration::from_secs(10);
 /// How often the whole store is searched for replicas to recover.
 const SWEEP: Duration = Duration::from_secs(5);
 const PAGE: i64 = 1_000;
-
-/// The queue of shows whose replicas must recover. Cheap to clone; all clones share their state.
-#[derive(Clone, Default)]
-pub struct Wanted(Arc<Waiting>);
-
-#[derive(Default)]
-struct Waiting {
-    shows: Mutex<Queue>,
-    wake: Notify,
-}
-
-/// First in, first out: a show whose recovery must restart waits behind the others.
-#[derive(Default)]
-struct Queue {
-    order: VecDeque<ShowId>,
-    members: HashSet<ShowId>,
-}
-
-impl Queue {
-    fn push(&mut self, show: ShowId) -> bool {
-        let is_new = self.members.insert(show);
-        if is_new {
-            self.order.push_back(show);
-        }
-        is_new
-    }
-
-    fn pop(&mut self) -> Option<ShowId> {
-        let show = self.order.pop_front()?;
-        self.members.remove(&show);
-        Some(show)
-    }
-}
-
-impl Wanted {
-    pub fn add(&self, show: ShowId) {
-        if self.shows().push(show) {
-            self.0.wake.notify_one();
-        }
-    }
-
-    fn take(&self) -> Option<ShowId> {
-        self.shows().pop()
-    }
-
-    fn len(&self) -> usize {
-        self.shows().order.len()
-    }
-
-    fn shows(&self) -> std::sync::MutexGuard<'_, Queue> {
-        self.0.shows.lock().expect("no code panics while holding it")
-    }
-}
 
 /// The registry's data that a recovery needs.
 #[async_trait::async_trait]
@@ -242,7 +189,7 @@ pub async fn run(deps: Deps) {
             Some((from, show, reply)) = answers.recv() => driver.answered(&from, show, reply).await,
             Some((show, answer)) = outcomes.recv() => driver.restored(show, answer),
             Some((show, known)) = begins.recv() => driver.start_known(show, known).await,
-            () = wanted.0.wake.notified() => {}
+            () = wanted.notified() => {}
             _ = repeat.tick() => driver.repeat().await,
             _ = sweep.tick() => {
                 if let Err(error) = driver.sweep().await {

@@ -11,8 +11,8 @@ use serde_json::json;
 
 use super::report::Part;
 use super::test_bed::{TestBed, region};
-use crate::namespaces::REGIONS;
-use crate::print_progress;
+use crate::places::REGIONS;
+use crate::progress::print_progress;
 
 /// The number of entries written while the region is down.
 const ENTRIES: usize = 10_000;

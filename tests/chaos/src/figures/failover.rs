@@ -10,8 +10,8 @@ use futures::future::join_all;
 use super::HOT;
 use super::report::{Part, percentile};
 use super::test_bed::TestBed;
-use crate::namespaces::REGIONS;
-use crate::print_progress;
+use crate::places::REGIONS;
+use crate::progress::print_progress;
 
 /// The limit that the protocol promises.
 const TARGET_SECS: f64 = 5.0;

@@ -10,7 +10,8 @@ use serde_json::json;
 
 use super::report::{Part, median, ms, percentile};
 use super::test_bed::TestBed;
-use crate::namespaces::{REGIONS, within};
+use crate::namespaces::within;
+use crate::places::REGIONS;
 
 /// The number of measured pairs in one round.
 const PAIRS: usize = 60;

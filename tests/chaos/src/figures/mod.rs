@@ -22,8 +22,9 @@ use marquee::launcher::{Options, Platform, Sites};
 use tokio_util::sync::CancellationToken;
 
 use crate::arguments::Arguments;
-use crate::namespaces::{GLOBAL, Places, REGIONS, RoundTrips, Separation};
-use crate::print_progress;
+use crate::namespaces::{Places, RoundTrips, Separation};
+use crate::places::{GLOBAL, REGIONS};
+use crate::progress::print_progress;
 use crate::run::data_folder;
 use report::{Part, Results};
 use test_bed::TestBed;

@@ -16,8 +16,8 @@ use tokio_util::sync::CancellationToken;
 use super::HOT;
 use super::report::{Part, ms};
 use super::test_bed::{TestBed, region, signed_in};
-use crate::namespaces::REGIONS;
-use crate::print_progress;
+use crate::places::REGIONS;
+use crate::progress::print_progress;
 
 /// The number of customers of the moving show. Each reserves and cancels without a pause.
 const BUYERS: usize = 32;

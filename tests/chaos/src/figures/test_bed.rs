@@ -20,7 +20,8 @@ use uuid::Uuid;
 
 use super::HOT;
 use crate::journals;
-use crate::namespaces::{Places, REGIONS};
+use crate::namespaces::Places;
+use crate::places::REGIONS;
 use crate::setup::{self, Customer};
 
 const CUSTOMERS: usize = 16;
@@ -91,7 +92,7 @@ impl TestBed {
             _stops: stop.drop_guard(),
         };
         bed.shows = bed.make_shows(0, HOT, (10, 10)).await?;
-        crate::print_progress(&format!("created {HOT} shows"));
+        crate::progress::print_progress(&format!("created {HOT} shows"));
         Ok(bed)
     }
 
@@ -115,7 +116,7 @@ impl TestBed {
             async move { self.registry.create_show(ShowId::new(&home), &home).await.map(drop) }
         });
         made.buffer_unordered(REGISTERING).try_collect::<()>().await?;
-        crate::print_progress(&format!(
+        crate::progress::print_progress(&format!(
             "registered {count} additional shows after {:.0} s",
             began.elapsed().as_secs_f64()
         ));

@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use super::report::{Part, median};
 use super::test_bed::{shows, signed_in};
-use crate::namespaces::REGIONS;
+use crate::places::REGIONS;
 use crate::run::data_folder;
 use crate::setup;
 

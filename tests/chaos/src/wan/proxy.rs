@@ -20,7 +20,7 @@ use tokio::time::{Instant, sleep, sleep_until};
 
 use super::Wan;
 use super::caller::ConnectionOwners;
-use crate::namespaces::{CUSTOMERS, place_named};
+use crate::places::{CUSTOMERS, place_named};
 
 const PIECE: usize = 16 * 1024;
 /// The maximum number of pieces being delivered in one direction of a connection.
@@ -51,9 +51,9 @@ pub fn start(wan: &Wan, sites: &Sites, data: PathBuf) {
             let Some(to) = place_named(&place) else { continue };
             match TcpListener::bind((host, port)).await {
                 Ok(listener) => drop(tokio::spawn(take(wan.clone(), callers.clone(), listener, to, port))),
-                Err(error) => {
-                    crate::print_progress(&format!("cannot forward {name} at {host}:{port}: {error}"))
-                }
+                Err(error) => crate::progress::print_progress(&format!(
+                    "cannot forward {name} at {host}:{port}: {error}"
+                )),
             }
         }
     });

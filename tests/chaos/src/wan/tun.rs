@@ -9,7 +9,7 @@ use tappers::Tun;
 
 use super::Wan;
 use super::queue::{Queue, destination};
-use crate::namespaces::place_at;
+use crate::places::place_at;
 
 /// Longer than any packet: the devices' MTU is 1,500 bytes.
 const LONGEST: usize = 4096;
@@ -46,7 +46,9 @@ impl Inner {
                 Ok(length) => length,
                 Err(error) if error.kind() == ErrorKind::Interrupted => continue,
                 Err(error) => {
-                    return crate::print_progress(&format!("cannot read the TUN of place {from}: {error}"));
+                    return crate::progress::print_progress(&format!(
+                        "cannot read the TUN of place {from}: {error}"
+                    ));
                 }
             };
             let packet = &buffer[..length];

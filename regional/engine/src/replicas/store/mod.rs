@@ -19,7 +19,7 @@ use replication::{Kind, Restore};
 use tokio::sync::{Semaphore, mpsc, oneshot};
 
 use super::commits::Commits;
-use super::recovery::Wanted;
+use super::recovery_queue::RecoveryQueue;
 use super::{Head, Regional, Reply, Request};
 use crate::journal::Journal;
 use crate::metrics::ReplicaMetrics;
@@ -102,7 +102,7 @@ pub struct Deps {
     pub standings: Arc<dyn Standings>,
     pub metrics: ReplicaMetrics,
     /// Receives the shows whose replicas could not answer because they must recover.
-    pub wanted: Wanted,
+    pub wanted: RecoveryQueue,
     /// Notified of every written head.
     pub commits: Commits,
 }
@@ -171,7 +171,7 @@ impl ReplicaStore {
         &self.0.deps.guard
     }
 
-    pub fn wanted(&self) -> &Wanted {
+    pub fn wanted(&self) -> &RecoveryQueue {
         &self.0.deps.wanted
     }
 
