@@ -43,7 +43,7 @@ async fn round(app: &App) -> Result<()> {
     drop(db);
     let guests = guests::erase_unused(app).await?;
     if guests > 0 {
-        tracing::info!(guests, "erased guests that nobody can use any more");
+        tracing::info!(guests, "erased guests whose sessions and links have expired");
     }
     if let Some(position) =
         app.keys.ensure(&app.pool, app.config.signing_key_days, app.config.access_token_secs).await?

@@ -195,11 +195,11 @@ impl RegistryService {
         let health = |region: &RegionRecord| {
             let (well, healthy_for) = self.node.heartbeats().health(&region.name);
             let well_for_ms = healthy_for.map(|period| u64::try_from(period.as_millis()).unwrap_or(u64::MAX));
-            proto::Heard { region: region.name.to_string(), well, well_for_ms }
+            proto::RegionHealth { region: region.name.to_string(), well, well_for_ms }
         };
         let leads = self.node.leader() == Some(raft.id);
         proto::StatusReply {
-            heard: applied.registry.regions().filter(|_| leads).map(health).collect(),
+            region_health: applied.registry.regions().filter(|_| leads).map(health).collect(),
             node: name(raft.id),
             term: raft.current_term,
             leader: self.node.leader().map_or_else(String::new, name),

@@ -31,7 +31,7 @@ fn refusal<T: std::fmt::Debug>(answer: Result<T, RegistryError>) -> String {
 }
 
 /// A drain was acknowledged by two voters while the third was away. Then one of the two loses its disk. If it voted with
-/// its empty disk, it and the third voter would elect a leader that has never heard of the drain.
+/// its empty disk, it and the third voter would elect a leader that has no record of the drain.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_voter_with_an_emptied_disk_does_not_make_the_registry_forget() {
     let mut group = Group::started(3, |_| {});

@@ -223,9 +223,9 @@ impl Contacts {
                 return BTreeMap::new();
             }
         };
-        let key = |told: &common::proto::feed::PersonKey| {
-            let bytes: [u8; 32] = told.key.as_ref().try_into().ok()?;
-            Some((told.user_id.parse().ok()?, SealingKey::from_bytes(bytes)))
+        let key = |person: &common::proto::feed::PersonKey| {
+            let bytes: [u8; 32] = person.key.as_ref().try_into().ok()?;
+            Some((person.user_id.parse().ok()?, SealingKey::from_bytes(bytes)))
         };
         keys.iter().filter_map(key).collect()
     }
@@ -290,11 +290,15 @@ mod tests {
         assert_eq!(month, Month(DECEMBER));
         let opened = |keys: &MonthKeys| open(&for_guests(&keys.of(month)?), id, sealed);
         assert_eq!(opened(&keys).unwrap(), "ada@example.org");
-        let told =
+        let decrypted =
             |keys: &MonthKeys, id: ReservationId| guest_address(keys, &contact.to_string(), &id.to_string());
-        assert_eq!(told(&keys, id).unwrap(), "ada@example.org");
-        assert_eq!(told(&keys, reservation(id.show())), None, "the contact belongs to another reservation");
-        assert_eq!(told(&months(&[(DECEMBER + 1, 2)]), id), None);
+        assert_eq!(decrypted(&keys, id).unwrap(), "ada@example.org");
+        assert_eq!(
+            decrypted(&keys, reservation(id.show())),
+            None,
+            "the contact belongs to another reservation"
+        );
+        assert_eq!(decrypted(&months(&[(DECEMBER + 1, 2)]), id), None);
         let own = encrypt(&keys, "ada@example.org", id, starts_at(), Some(&SealingKey::generate())).unwrap();
         assert_eq!(
             guest_address(&keys, &own.to_string(), &id.to_string()),

@@ -97,10 +97,10 @@ pub async fn load_stored(pool: &Pool, authority: &Authority) -> anyhow::Result<(
     let client = pool.get().await?;
     let state = client.query_one("SELECT position, policy, jwks, heard_at FROM feed_state", &[]).await?;
     METRICS.position.set(state.try_get("position")?);
-    let heard_at = state.try_get::<_, Option<Timestamp>>("heard_at")?;
-    if let Some(heard_at) = heard_at {
-        METRICS.record_contact(heard_at);
-        authority.record_contact(heard_at);
+    let last_contact = state.try_get::<_, Option<Timestamp>>("heard_at")?;
+    if let Some(last_contact) = last_contact {
+        METRICS.record_contact(last_contact);
+        authority.record_contact(last_contact);
     }
     if let Some(Json(policy)) = state.try_get::<_, Option<Json<StoredPolicy>>>("policy")? {
         authority.set_policy(Policy::new(policy.version, &policy.rules, &policy.roles).await?);
@@ -109,7 +109,7 @@ pub async fn load_stored(pool: &Pool, authority: &Authority) -> anyhow::Result<(
         authority.set_keys(&keys);
     }
     // Tokens that were valid at the last contact may still be accepted, so their revocations count too.
-    let since = heard_at.unwrap_or_default().as_second();
+    let since = last_contact.unwrap_or_default().as_second();
     let query = "SELECT kind, subject, min_version, expires_at FROM feed_revocations WHERE expires_at > $1";
     for row in client.query(query, &[&since]).await? {
         let (subject, expires_at): (Uuid, i64) = (row.try_get("subject")?, row.try_get("expires_at")?);
@@ -142,7 +142,7 @@ struct RegionFollower {
     kept: FeedStore,
     authority: Arc<Authority>,
     health: Dependency,
-    /// What Postgres contains: the position, and when `heard_at` was last written (unix seconds).
+    /// What Postgres contains: the position, and when `last_contact` was last written (unix seconds).
     kept_position: AtomicI64,
     kept_at_secs: AtomicI64,
 }

@@ -30,8 +30,8 @@ impl<S: Send + Sync> FromRequestParts<S> for ClientAddress {
 
 /// The client's address, public or private.
 pub fn client_address(headers: &HeaderMap) -> Option<IpAddr> {
-    let said: IpAddr = headers.get(X_REAL_IP)?.to_str().ok()?.trim().parse().ok()?;
-    Some(said.to_canonical())
+    let reported: IpAddr = headers.get(X_REAL_IP)?.to_str().ok()?.trim().parse().ok()?;
+    Some(reported.to_canonical())
 }
 
 fn is_public(address: IpAddr) -> bool {
@@ -87,7 +87,7 @@ mod tests {
     use super::*;
     use crate::testing::region;
 
-    async fn told(value: Option<&str>) -> Option<IpAddr> {
+    async fn extracted(value: Option<&str>) -> Option<IpAddr> {
         let mut request = http::Request::builder();
         if let Some(value) = value {
             request = request.header(X_REAL_IP, value);
@@ -111,12 +111,12 @@ mod tests {
             "203.0.113.9, 1.1.1.1",
             "x",
         ] {
-            assert_eq!(told(Some(nothing)).await, None, "{nothing}");
+            assert_eq!(extracted(Some(nothing)).await, None, "{nothing}");
         }
-        assert_eq!(told(None).await, None);
-        assert_eq!(told(Some("203.0.113.9")).await, Some("203.0.113.9".parse().unwrap()));
-        assert_eq!(told(Some("::ffff:203.0.113.9")).await, Some("203.0.113.9".parse().unwrap()));
-        assert_eq!(told(Some("2001:db8::1")).await, Some("2001:db8::1".parse().unwrap()));
+        assert_eq!(extracted(None).await, None);
+        assert_eq!(extracted(Some("203.0.113.9")).await, Some("203.0.113.9".parse().unwrap()));
+        assert_eq!(extracted(Some("::ffff:203.0.113.9")).await, Some("203.0.113.9".parse().unwrap()));
+        assert_eq!(extracted(Some("2001:db8::1")).await, Some("2001:db8::1".parse().unwrap()));
     }
 
     #[test]

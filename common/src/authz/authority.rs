@@ -86,7 +86,7 @@ impl Authority {
         self.last_contact.fetch_max(at.as_second(), Ordering::Relaxed);
     }
 
-    /// The time that decides whether a token has expired. It stands still while `global` is away, because nobody can renew
+    /// The time that decides whether a token has expired. It stands still while `global` is down, because no client can renew
     /// a token then, and sales must go on. A token that had expired before stays expired, so no revocation is missing that
     /// concerns a valid one.
     fn expiry_time(&self) -> i64 {

@@ -30,9 +30,9 @@ use crate::session::Session;
 /// How often the list of targets is read.
 const LOOK: Duration = Duration::from_millis(500);
 /// The least pause before the next comparison with a region that lacked entries or is down. The pause is at least
-/// [`AGAIN_FACTOR`] times as long as the last comparison took.
-const AGAIN: Duration = Duration::from_secs(1);
-const AGAIN_FACTOR: u32 = 8;
+/// [`REPEAT_FACTOR`] times as long as the last comparison took.
+const REPEAT_AFTER: Duration = Duration::from_secs(1);
+const REPEAT_FACTOR: u32 = 8;
 const CONNECT: Duration = Duration::from_secs(2);
 /// The longest wait until shows with missing entries are led. A show that cannot be led must not delay the others.
 const LONGEST: Duration = Duration::from_secs(5);
@@ -83,7 +83,7 @@ pub fn by_registry(own: RegionName, session: Session, view: RegistryView) -> Tar
 
 /// The result of the last comparison with a process. Pure.
 #[derive(Clone, Copy, Debug, Default)]
-struct Known {
+struct ComparisonState {
     /// When the comparison ended, and how long it took. `None` before the first.
     ended: Option<(Instant, Duration)>,
     /// Entries were missing, or the comparison failed.
@@ -91,18 +91,18 @@ struct Known {
     was_reachable: bool,
 }
 
-impl Known {
+impl ComparisonState {
     fn is_due(&mut self, now: Instant, is_up: bool, is_reachable: bool) -> bool {
         let came_back = !std::mem::replace(&mut self.was_reachable, is_reachable) && is_reachable;
         let Some((ended, took)) = self.ended else { return true };
-        let waited = now.duration_since(ended) >= AGAIN.max(took * AGAIN_FACTOR);
+        let waited = now.duration_since(ended) >= REPEAT_AFTER.max(took * REPEAT_FACTOR);
         came_back || waited && (self.is_open || !is_up)
     }
 }
 
 /// Runs until `stop`.
 pub async fn run(deps: Deps) {
-    let mut known: BTreeMap<u64, Known> = BTreeMap::new();
+    let mut known: BTreeMap<u64, ComparisonState> = BTreeMap::new();
     let mut last = Instant::now();
     loop {
         tokio::select! {
@@ -142,7 +142,7 @@ async fn compare(deps: &Deps, target: &Target) -> anyhow::Result<usize> {
     let mut client = ReplicationClient::new(channel);
     let (heads, stream) = mpsc::channel(1);
     let session = deps.session.no().context("this process has no session")?;
-    let hello = Hello { from: deps.region.clone(), to: target.region.clone(), session, heard: None };
+    let hello = Hello { from: deps.region.clone(), to: target.region.clone(), session, known_position: None };
     heads.send(proto::Heads { hello: Some(hello.into()), heads: Vec::new() }).await?;
     let answers = timeout(SILENCE, client.compare(ReceiverStream::new(stream)));
     let mut answers = answers.await??.into_inner();
@@ -182,17 +182,17 @@ mod tests {
 
     #[test]
     fn comparison_runs_at_start_after_a_disconnect_and_until_the_peer_is_complete_and_up() {
-        let (mut known, now) = (Known::default(), Instant::now());
+        let (mut known, now) = (ComparisonState::default(), Instant::now());
         assert!(known.is_due(now, true, true));
         known.ended = Some((now, Duration::ZERO));
-        assert!(!known.is_due(now + 100 * AGAIN, true, true), "no entries were missing");
+        assert!(!known.is_due(now + 100 * REPEAT_AFTER, true, true), "no entries were missing");
         assert!(!known.is_due(now, false, true));
-        assert!(known.is_due(now + AGAIN, false, true), "a down region is compared again");
+        assert!(known.is_due(now + REPEAT_AFTER, false, true), "a down region is compared again");
         known.is_open = true;
-        assert!(known.is_due(now + AGAIN, true, true));
-        known.ended = Some((now, AGAIN));
-        assert!(!known.is_due(now + AGAIN, true, true), "the last comparison took long");
-        assert!(known.is_due(now + AGAIN * AGAIN_FACTOR, true, true));
+        assert!(known.is_due(now + REPEAT_AFTER, true, true));
+        known.ended = Some((now, REPEAT_AFTER));
+        assert!(!known.is_due(now + REPEAT_AFTER, true, true), "the last comparison took long");
+        assert!(known.is_due(now + REPEAT_AFTER * REPEAT_FACTOR, true, true));
         known.is_open = false;
         assert!(!known.is_due(now, true, false) && known.is_due(now, true, true), "it is reachable again");
     }

@@ -37,15 +37,15 @@ pub async fn admit(
     guard.check(pool, None).await?;
     let session = announced.open(registry).await?;
     // This heartbeat reports no position: the store's must be compared with the registry's first.
-    let asking = HeartbeatReport { healthy: false, caught_up: false };
-    let told = registry.send_heartbeat(session, &announced.region, asking, None, BEAT).await?;
-    if let Err(error) = guard.check(pool, told.highest.map(StoreMark::from)).await {
+    let report = HeartbeatReport { healthy: false, caught_up: false };
+    let reply = registry.send_heartbeat(session, &announced.region, report, None, BEAT).await?;
+    if let Err(error) = guard.check(pool, reply.highest.map(StoreMark::from)).await {
         anyhow::ensure!(guard.lost().is_some(), error);
-        registry.report_lost_store(&announced.region, told.incarnation).await?;
+        registry.report_lost_store(&announced.region, reply.incarnation).await?;
         guard.begin_anew();
         anyhow::bail!("{error:#}; the registry has begun a new incarnation of the store");
     }
-    guard.is_of(told.incarnation);
+    guard.set_incarnation(reply.incarnation);
     Ok(session)
 }
 

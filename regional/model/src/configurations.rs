@@ -131,7 +131,7 @@ impl Bounds {
                 }
                 world.network.clear();
                 world.step(self, Action::Move(2));
-                self.hear_all(&mut world);
+                self.deliver_registry_changes(&mut world);
                 world.step(self, Action::StartAttempt(2));
 
                 self.deliver_until(&mut world, |world| world.leads(2), &[1, 2]);
@@ -150,7 +150,7 @@ impl Bounds {
         world
     }
 
-    fn hear_all(&self, world: &mut World) {
+    fn deliver_registry_changes(&self, world: &mut World) {
         for region in 0..self.regions {
             world.step(self, Action::ReceiveRegistry(region));
         }

@@ -108,13 +108,13 @@ impl World {
                 let thing = Payload::Take { key, seat };
                 let Ok((_, effects)) = leader.propose(thing) else { return };
                 process.log.push(before.next(leader.ballot(), thing));
-                self.carry_out(bounds, region, effects);
+                self.execute_effects(bounds, region, effects);
             }
             Action::RepeatRequests { region, to } => {
                 let process = self.process(region);
                 if let Some(leader) = &mut process.leader {
                     let effects = leader.nudge(&to);
-                    self.carry_out(bounds, region, effects);
+                    self.execute_effects(bounds, region, effects);
                 }
             }
             Action::ReceiveRegistry(region) => {
@@ -126,7 +126,7 @@ impl World {
                 process.known = latest;
                 if let Some(leader) = &mut process.leader {
                     let effects = leader.heard(epoch, has_prior);
-                    self.carry_out(bounds, region, effects);
+                    self.execute_effects(bounds, region, effects);
                 }
             }
             Action::Restart(region) => {
@@ -161,7 +161,7 @@ impl World {
         let (leader, effects) = Leader::start(bounds.rules, LIMITS, term(&record, region, ballot));
         process.leader = Some(leader);
         process.log.clear();
-        self.carry_out(bounds, region, effects);
+        self.execute_effects(bounds, region, effects);
     }
 
     /// The store goes back to its backup, including its promises. Its region's sessions end, and the registry
@@ -188,7 +188,7 @@ impl World {
         let process = self.process(region);
         process.known = latest;
         process.recovery = Some(recovery);
-        self.carry_out_recovery(bounds, region, effects);
+        self.execute_recovery_effects(bounds, region, effects);
     }
 
     fn deliver(&mut self, bounds: &Bounds, message: Message) {
@@ -202,20 +202,20 @@ impl World {
                 let reply = self.transact(bounds, to, request);
                 self.network.insert(Message::Reply { from: to, to: from, reply });
             }
-            Message::Reply { from, to, reply } => self.hear_reply(bounds, from, to, reply),
+            Message::Reply { from, to, reply } => self.handle_reply(bounds, from, to, reply),
         }
     }
 
-    fn hear_reply(&mut self, bounds: &Bounds, from: u8, to: u8, reply: Reply<ModelKind>) {
+    fn handle_reply(&mut self, bounds: &Bounds, from: u8, to: u8, reply: Reply<ModelKind>) {
         let process = self.process(to);
         if let Some(leader) = &mut process.leader {
             let effects = leader.answered(&from, reply.clone());
-            self.carry_out(bounds, to, effects);
+            self.execute_effects(bounds, to, effects);
         }
         let process = self.process(to);
         if let Some(recovery) = &mut process.recovery {
             let effects = recovery.answered(&from, reply);
-            self.carry_out_recovery(bounds, to, effects);
+            self.execute_recovery_effects(bounds, to, effects);
         }
     }
 
@@ -235,12 +235,12 @@ impl World {
         reply
     }
 
-    fn carry_out(&mut self, bounds: &Bounds, region: u8, effects: Vec<Effect<ModelKind>>) {
+    fn execute_effects(&mut self, bounds: &Bounds, region: u8, effects: Vec<Effect<ModelKind>>) {
         for effect in effects {
             match effect {
                 Effect::Send { to, request } if to == region && !bounds.own_late.contains(&region) => {
                     let reply = self.transact(bounds, region, request);
-                    self.hear_reply(bounds, region, region, reply);
+                    self.handle_reply(bounds, region, region, reply);
                 }
                 Effect::Send { to, request } => {
                     self.network.insert(Message::Request { from: region, to, request });
@@ -262,7 +262,12 @@ impl World {
         }
     }
 
-    fn carry_out_recovery(&mut self, bounds: &Bounds, region: u8, effects: Vec<RecoveryEffect<ModelKind>>) {
+    fn execute_recovery_effects(
+        &mut self,
+        bounds: &Bounds,
+        region: u8,
+        effects: Vec<RecoveryEffect<ModelKind>>,
+    ) {
         for effect in effects {
             match effect {
                 RecoveryEffect::Send { to, request } => {
@@ -311,7 +316,7 @@ impl World {
         if self.chosen.insert(ballot, marks).is_some() {
             self.fail("S3: a ballot is led with twice");
         }
-        self.carry_out(bounds, region, effects);
+        self.execute_effects(bounds, region, effects);
     }
 
     fn committed(&mut self, region: u8, upto: u64) {

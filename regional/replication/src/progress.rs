@@ -10,11 +10,11 @@ pub struct Progress {
     pub state: Sending,
     pub last_sent: u64,
     /// The committed mark in the last message sent.
-    pub told: u64,
-    /// A reply to a message sent at this time or later proves that the replica received `told`.
-    pub told_since: u64,
+    pub commit_sent: u64,
+    /// A reply to a message sent at this time or later proves that the replica received `commit_sent`.
+    pub commit_sent_since: u64,
     /// The highest committed mark that the replica is known to have received.
-    pub knows: u64,
+    pub commit_acknowledged: u64,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -31,23 +31,31 @@ pub enum Sending {
 impl Progress {
     /// The state before the first reply: probes at `next`.
     pub fn new(next: u64) -> Self {
-        Self { matched: 0, next, state: Sending::Probing, last_sent: 0, told: 0, told_since: 0, knows: 0 }
+        Self {
+            matched: 0,
+            next,
+            state: Sending::Probing,
+            last_sent: 0,
+            commit_sent: 0,
+            commit_sent_since: 0,
+            commit_acknowledged: 0,
+        }
     }
 
     /// Records that a message with this committed mark was sent at `sent`.
-    pub fn tell(&mut self, committed: u64, sent: u64) {
-        if committed > self.told {
+    pub fn record_sent(&mut self, committed: u64, sent: u64) {
+        if committed > self.commit_sent {
             // An earlier message of the same millisecond carried a lower mark, and its reply looks the same.
-            self.told_since = if sent == self.last_sent { sent + 1 } else { sent };
+            self.commit_sent_since = if sent == self.last_sent { sent + 1 } else { sent };
         }
-        (self.told, self.last_sent) = (committed, sent);
+        (self.commit_sent, self.last_sent) = (committed, sent);
     }
 
     /// Records the reply to a message that was sent at `sent` and reached up to `upto`. A replica applies a
     /// committed mark only as far as the message reaches.
     pub fn answered(&mut self, upto: u64, sent: u64) {
-        if sent >= self.told_since && upto >= self.told {
-            self.knows = self.told;
+        if sent >= self.commit_sent_since && upto >= self.commit_sent {
+            self.commit_acknowledged = self.commit_sent;
         }
     }
 

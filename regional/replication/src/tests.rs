@@ -91,7 +91,7 @@ impl Cluster {
         Self { stores, cut: BTreeSet::new(), seen: Vec::new() }
     }
 
-    fn carry_out(&mut self, leader: &mut Leader<Small>, effects: Vec<Effect<Small>>) {
+    fn execute_effects(&mut self, leader: &mut Leader<Small>, effects: Vec<Effect<Small>>) {
         let mut queue: VecDeque<Effect<Small>> = effects.into();
         while let Some(effect) = queue.pop_front() {
             let Effect::Send { to, request } = effect else {
@@ -108,23 +108,23 @@ impl Cluster {
     /// Leads until the first entry is sent.
     fn lead(&mut self, limits: Limits, term: Term<Small>) -> Leader<Small> {
         let (mut leader, effects) = Leader::start(Strict, limits, term);
-        self.carry_out(&mut leader, effects);
+        self.execute_effects(&mut leader, effects);
         if leader.is_chosen() {
             let effects = leader.begin("led", 1_000);
-            self.carry_out(&mut leader, effects);
+            self.execute_effects(&mut leader, effects);
         }
         leader
     }
 
     fn propose(&mut self, leader: &mut Leader<Small>, payload: &'static str) -> u64 {
         let (seq, effects) = leader.propose(payload).unwrap();
-        self.carry_out(leader, effects);
+        self.execute_effects(leader, effects);
         seq
     }
 
     fn nudge(&mut self, leader: &mut Leader<Small>, region: char) {
         let effects = leader.nudge(&region);
-        self.carry_out(leader, effects);
+        self.execute_effects(leader, effects);
     }
 }
 
@@ -205,12 +205,12 @@ fn a_rejection_ends_the_attempt_in_every_phase() {
     let mut leader = cluster.lead(Limits::default(), term(ballot(1, 1, 1), 'a', "abc", ""));
     cluster.lead(Limits::default(), term(ballot(2, 2, 1), 'b', "abc", ""));
     let (_, effects) = leader.propose("late").unwrap();
-    cluster.carry_out(&mut leader, effects);
+    cluster.execute_effects(&mut leader, effects);
     assert!(leader.is_stopped() && leader.propose("x").is_err());
     assert_eq!(payloads(&cluster.stores[&'c']), ["led", "led"]);
     let (again, effects) = Leader::start(Strict, Limits::default(), term(ballot(1, 1, 2), 'a', "abc", ""));
     let mut again = again;
-    cluster.carry_out(&mut again, effects);
+    cluster.execute_effects(&mut again, effects);
     assert!(again.is_stopped(), "a lower epoch is refused");
 }
 
@@ -228,7 +228,7 @@ fn a_local_write_of_unknown_outcome_is_retried_and_counts_when_acknowledged() {
     cluster.nudge(&mut leader, 'b');
     assert_eq!(leader.committed(), seq - 1, "the local store has not acknowledged the entry");
     let effects = leader.own_unknown();
-    cluster.carry_out(&mut leader, effects);
+    cluster.execute_effects(&mut leader, effects);
     assert_eq!(leader.committed(), seq);
     // The delayed write of the first attempt finds another head, and changes nothing.
     let Effect::Send { request, .. } = in_flight[0].clone() else { unreachable!() };
@@ -245,16 +245,16 @@ fn a_replica_set_change_needs_both_majorities_and_settles_once_the_show_is_led()
     cluster.cut = set("bc");
     let changed = term(ballot(2, 2, 1), 'd', "acd", "abc");
     let (mut leader, effects) = Leader::start(Strict, Limits::default(), changed);
-    cluster.carry_out(&mut leader, effects);
+    cluster.execute_effects(&mut leader, effects);
     assert!(!leader.is_chosen(), "promises from two of the new set, but only one of the old");
 
     cluster.cut = set("c");
-    let effects = leader.nudge_all();
-    cluster.carry_out(&mut leader, effects);
+    let effects = leader.resend_all();
+    cluster.execute_effects(&mut leader, effects);
     assert!(leader.is_chosen());
     cluster.cut = set("ac");
     let effects = leader.begin("led", 0);
-    cluster.carry_out(&mut leader, effects);
+    cluster.execute_effects(&mut leader, effects);
     assert!(!cluster.seen.contains(&Effect::Settled { epoch: 2 }), "not committed yet");
     cluster.cut = set("c");
     cluster.nudge(&mut leader, 'a');
@@ -357,17 +357,17 @@ fn a_store_that_lost_its_tail_queries_both_peers_before_it_votes() {
     // One replica has already promised a later ballot. It must still report its head.
     cluster.stores.get_mut(&'a').unwrap().head.promised = ballot(2, 2, 1);
     let mut queue: VecDeque<_> = effects.into();
-    let (mut heard, mut restored) = (0, false);
+    let (mut request_count, mut restored) = (0, false);
     while let Some(effect) = queue.pop_front() {
         match effect {
             RecoveryEffect::Send { to, request } => {
-                assert!(!restored && (heard < 2 || matches!(request, Request::Fetch { .. })));
-                heard += 1;
+                assert!(!restored && (request_count < 2 || matches!(request, Request::Fetch { .. })));
+                request_count += 1;
                 let reply = cluster.stores.get_mut(&to).unwrap().handle(Strict, standing(2), request);
                 queue.extend(recovery.answered(&to, reply));
             }
             RecoveryEffect::Restore(restore) => {
-                assert_eq!(heard, 3);
+                assert_eq!(request_count, 3);
                 cluster.stores.get_mut(&'c').unwrap().restore(Strict, now, restore);
                 restored = true;
             }
@@ -404,18 +404,18 @@ fn the_lease_counts_from_the_sending_and_needs_a_majority() {
     let mut leader = cluster.lead(Limits::default(), term(ballot(1, 1, 1), 'a', "abc", ""));
     assert!(leader.holds_lease(2_500, 2_000));
     assert!(!leader.holds_lease(3_001, 2_000));
-    assert_eq!(leader.heard_since(), Some(1_000));
+    assert_eq!(leader.lease_start(), Some(1_000));
     cluster.cut = set("bc");
     let effects = leader.tick(3_000);
-    cluster.carry_out(&mut leader, effects);
+    cluster.execute_effects(&mut leader, effects);
     assert!(!leader.holds_lease(3_001, 2_000), "only the local store replied");
     cluster.cut = set("b");
     let effects = leader.tick(3_600);
-    cluster.carry_out(&mut leader, effects);
+    cluster.execute_effects(&mut leader, effects);
     assert!(leader.holds_lease(3_700, 2_000));
-    assert_eq!(leader.heard_since(), Some(3_600));
+    assert_eq!(leader.lease_start(), Some(3_600));
     leader.stop(Why::Registry);
-    assert_eq!(leader.heard_since(), None);
+    assert_eq!(leader.lease_start(), None);
 }
 
 #[test]
@@ -426,7 +426,7 @@ fn idle_followers_receive_commits_within_a_heartbeat() {
     assert!(cluster.stores[&'b'].head.committed < 2);
     assert_eq!(leader.tick(1_050), [], "too soon");
     let effects = leader.tick(1_100);
-    cluster.carry_out(&mut leader, effects);
+    cluster.execute_effects(&mut leader, effects);
     assert!(['a', 'b', 'c'].iter().all(|region| cluster.stores[region].head.committed == 2));
     assert_eq!(leader.tick(1_200), [], "nothing new");
     assert!(!leader.tick(1_700).is_empty(), "heartbeats renew the lease");
@@ -442,12 +442,12 @@ fn a_commit_mark_is_resent_until_it_is_acknowledged() {
     // The new committed mark reaches c, but neither the local store nor b.
     cluster.cut = set("ab");
     let effects = leader.tick(1_100);
-    cluster.carry_out(&mut leader, effects);
+    cluster.execute_effects(&mut leader, effects);
     assert_eq!(['a', 'b', 'c'].map(|region| cluster.stores[&region].head.committed), [1, 1, 2]);
     assert_eq!(leader.next_tick(all), Some(3_100));
     cluster.cut = set("");
     let effects = leader.tick(3_100);
-    cluster.carry_out(&mut leader, effects);
+    cluster.execute_effects(&mut leader, effects);
     assert_eq!(['a', 'b', 'c'].map(|region| cluster.stores[&region].head.committed), [2, 2, 2]);
     assert_eq!(leader.next_tick(all), None, "all replicas have acknowledged the committed mark");
 }
@@ -461,19 +461,19 @@ fn a_response_to_a_request_of_the_same_millisecond_acknowledges_no_later_mark() 
     let (to_b, others): (Vec<_>, Vec<_>) =
         effects.into_iter().partition(|effect| matches!(effect, Effect::Send { to: 'b', .. }));
     cluster.cut = set("");
-    cluster.carry_out(&mut leader, others);
+    cluster.execute_effects(&mut leader, others);
     assert_eq!(leader.committed(), 2, "a and c hold it");
     // The message with the committed mark is lost. Then b replies to the message sent before it.
     cluster.cut = set("b");
     cluster.nudge(&mut leader, 'b');
     cluster.cut = set("");
-    cluster.carry_out(&mut leader, to_b);
+    cluster.execute_effects(&mut leader, to_b);
     assert_eq!(cluster.stores[&'b'].head.committed, 1);
     let effects = leader.tick(1_200);
-    cluster.carry_out(&mut leader, effects);
+    cluster.execute_effects(&mut leader, effects);
     assert_eq!(leader.next_tick(|_| true), Some(3_100), "b may lack the committed mark");
     let effects = leader.tick(3_100);
-    cluster.carry_out(&mut leader, effects);
+    cluster.execute_effects(&mut leader, effects);
     assert_eq!(cluster.stores[&'b'].head.committed, 2);
     assert_eq!(leader.next_tick(|_| true), None);
 }
@@ -481,11 +481,11 @@ fn a_response_to_a_request_of_the_same_millisecond_acknowledges_no_later_mark() 
 #[test]
 fn a_message_that_ends_before_the_commit_mark_does_not_deliver_it() {
     let mut progress = progress::Progress::new(1);
-    progress.tell(100, 5);
+    progress.record_sent(100, 5);
     progress.answered(20, 5);
-    assert_eq!(progress.knows, 0);
+    assert_eq!(progress.commit_acknowledged, 0);
     progress.answered(100, 6);
-    assert_eq!(progress.knows, 100);
+    assert_eq!(progress.commit_acknowledged, 100);
 }
 
 #[test]
@@ -494,7 +494,7 @@ fn a_proposal_does_not_wait_for_a_heartbeat_response() {
     let mut leader = cluster.lead(Limits::default(), term(ballot(1, 1, 1), 'a', "abc", ""));
     cluster.propose(&mut leader, "x");
     // The heartbeats are in flight, without a reply.
-    assert!(!leader.tick(1_100).is_empty() && !leader.nudge_all().is_empty());
+    assert!(!leader.tick(1_100).is_empty() && !leader.resend_all().is_empty());
     let (_, effects) = leader.propose("y").unwrap();
     let sent = |to: char| {
         let brings = |effect: &&Effect<Small>| match effect {

@@ -183,14 +183,14 @@ impl World {
     pub fn client_hears(&mut self, call: &Call, ended: Ended) {
         let now = self.now;
         let unheard = self.chance.chance(10);
-        let told = match (unheard, ended) {
+        let response = match (unheard, ended) {
             (true, _) => {
                 self.counts.add("client: answer lost");
                 Response::Unknown
             }
             (_, Ended::Unknown) => Response::Unknown,
             (_, Ended::NotDone) => Response::NotDone,
-            (_, Ended::Answered(said)) => match said {
+            (_, Ended::Answered(show_answer)) => match show_answer {
                 ShowAnswer::Done { epoch, seq, index, repeated, .. } => {
                     Response::Ok { epoch, seq, index, repeated }
                 }
@@ -203,7 +203,7 @@ impl World {
                 ShowAnswer::Unknown => Response::Unknown,
             },
         };
-        self.counts.add(match &told {
+        self.counts.add(match &response {
             Response::Ok { repeated: false, .. } => "client: done",
             Response::Ok { repeated: true, .. } => "client: done before",
             Response::Already => "client: already so",
@@ -213,14 +213,14 @@ impl World {
             Response::Read { stamped: true, .. } => "client: read, stamped",
             Response::Read { stamped: false, .. } => "client: read",
         });
-        let is_answer = !matches!(told, Response::NotDone | Response::Unknown);
+        let is_answer = !matches!(response, Response::NotDone | Response::Unknown);
         if is_answer && self.healed_at.is_some() {
             self.served_at[usize::from(call.show)].get_or_insert(now);
         }
-        self.trace.say(now, || format!("client {}: received {told:?}", call.client));
+        self.trace.say(now, || format!("client {}: received {response:?}", call.client));
         if let Some(operation) = self.history.get_mut(call.operation) {
             operation.end = now;
-            operation.outcome = told;
+            operation.outcome = response;
         }
         let Some(client) = self.clients.get_mut(usize::try_from(call.client).unwrap_or(0)) else { return };
         if let Some(pending) = &mut client.pending {

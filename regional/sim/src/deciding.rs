@@ -206,10 +206,10 @@ impl World {
     fn answer_all(&mut self, who: ProcessRun, show: u8, at: u64, all: Vec<Waiting>) {
         let Some(hosted) = self.processes[&who.at].hosted.get(&show) else { return };
         let epoch = hosted.leader.ballot().epoch;
-        let said: Vec<(Asker, ShowAnswer)> = all
+        let response: Vec<(Asker, ShowAnswer)> = all
             .into_iter()
             .map(|Waiting { asker, answer, .. }| {
-                let said = match answer {
+                let response = match answer {
                     Answer::Group { index, repeated } => {
                         let index = u32::try_from(index).unwrap_or(u32::MAX);
                         ShowAnswer::Done { epoch, seq: at, index, repeated }
@@ -224,11 +224,11 @@ impl World {
                     Answer::Already => ShowAnswer::Already,
                     Answer::Refused(refusal) => ShowAnswer::Refused { refusal },
                 };
-                (asker, said)
+                (asker, response)
             })
             .collect();
-        for (asker, said) in said {
-            self.answer(who, asker, said);
+        for (asker, response) in response {
+            self.answer(who, asker, response);
         }
     }
 }

@@ -154,7 +154,7 @@ impl World {
                 let ended = if call.may_have_acted { Ended::Unknown } else { Ended::NotDone };
                 self.end_call(id, ended);
             }
-            Outcome::Answered(said) => self.end_call(id, Ended::Answered(said)),
+            Outcome::Answered(response) => self.end_call(id, Ended::Answered(response)),
             Outcome::Unreachable => {
                 self.counts.add("gateway: unreachable");
                 call.avoid = asked_at;

@@ -89,8 +89,8 @@ impl World {
     }
 
     pub fn ask(&mut self, who: ProcessRun, show: u8, asked: Rc<CommandRequest>, asker: Asker) {
-        if let Err(said) = self.host(who, show, asker) {
-            self.answer(who, asker, said);
+        if let Err(response) = self.host(who, show, asker) {
+            self.answer(who, asker, response);
             return;
         }
         if let Some(hosted) = self.processes.get_mut(&who.at).and_then(|p| p.hosted.get_mut(&show)) {
@@ -100,22 +100,22 @@ impl World {
     }
 
     fn read(&mut self, who: ProcessRun, show: u8, asker: Asker) {
-        if let Err(said) = self.host(who, show, asker) {
-            self.answer(who, asker, said);
+        if let Err(response) = self.host(who, show, asker) {
+            self.answer(who, asker, response);
             return;
         }
         let now = self.now;
-        let said = match self.processes[&who.at].hosted.get(&show) {
+        let response = match self.processes[&who.at].hosted.get(&show) {
             Some(Hosted { leader, states: Some(states), .. }) if leader.committed() > 0 => {
                 let stamped = !leader.holds_lease(now, LEASE);
                 ShowAnswer::Read { epoch: leader.ballot().epoch, seq: states.committed.seq, stamped }
             }
             _ => ShowAnswer::Unavailable,
         };
-        if matches!(said, ShowAnswer::Read { stamped: false, .. }) {
+        if matches!(response, ShowAnswer::Read { stamped: false, .. }) {
             self.check_known(who, show, now.saturating_sub(LEASE));
         }
-        self.answer(who, asker, said);
+        self.answer(who, asker, response);
     }
 
     /// Ensures that this process leads the show, or tries to. Err: why it does not.
@@ -431,13 +431,13 @@ impl World {
         self.decide_all(who.at, show);
     }
 
-    pub fn answer(&mut self, who: ProcessRun, asker: Asker, said: ShowAnswer) {
+    pub fn answer(&mut self, who: ProcessRun, asker: Asker, response: ShowAnswer) {
         match asker {
             Asker::Nobody => {}
-            Asker::Job(job) => self.job_heard(who, job, said),
+            Asker::Job(job) => self.job_heard(who, job, response),
             Asker::Call { call, attempt } => {
                 let Some(region) = self.calls.get(&call).map(|call| call.gateway) else { return };
-                let outcome = crate::event::Attempt { nth: attempt, outcome: Outcome::Answered(said) };
+                let outcome = crate::event::Attempt { nth: attempt, outcome: Outcome::Answered(response) };
                 let (from, to) = (Place::Region(who.at.region), Place::Region(region));
                 let arrives = self.send(from, to, Event::ToGateway(call, outcome));
                 if !arrives && self.is_open(from, to) {

@@ -27,10 +27,10 @@ fn replay(seed: u64) -> ExitCode {
         println!("{line}");
     }
     println!("{} events, trace {:016x}", run.events, run.trace);
-    told(&run)
+    print_result(&run)
 }
 
-fn told(run: &Run) -> ExitCode {
+fn print_result(run: &Run) -> ExitCode {
     match &run.broken {
         None => {
             println!("seed {}: sound; every show served {:?} ms after healing", run.seed, run.served_after);
@@ -106,7 +106,7 @@ fn many(first: u64, seeds: u64) -> ExitCode {
     for line in run.words.iter().skip(run.words.len().saturating_sub(TAIL)) {
         println!("{line}");
     }
-    told(&run);
+    print_result(&run);
     println!("replay: make sim SEED={seed}");
     ExitCode::FAILURE
 }

@@ -303,9 +303,9 @@ impl World {
         let mut answered = true;
         if self.chance.chance(self.setup.unknown) {
             answered = false;
-            let told = self.soon(1, 30);
+            let due_at = self.soon(1, 30);
             if let Some(ballot) = ballot_of(&does) {
-                self.queue.push(told, Event::For(who, ProcessEvent::Unknown { show, ballot }));
+                self.queue.push(due_at, Event::For(who, ProcessEvent::Unknown { show, ballot }));
             }
             match self.chance.below(3) {
                 0 => {

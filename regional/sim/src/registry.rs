@@ -24,13 +24,13 @@ pub struct RegistryNode {
     pub is_up: bool,
     /// When the present leader was elected.
     pub elected_at: Ms,
-    heard: BTreeMap<u8, Heard>,
+    health: BTreeMap<u8, RegionHealth>,
     moved_at: Ms,
 }
 
 /// The results of a region's heartbeats.
 #[derive(Clone, Copy, Default)]
-struct Heard {
+struct RegionHealth {
     healthy_at: Ms,
     whole_at: Ms,
     /// The highest position reported for the store in its present incarnation (R5).
@@ -44,7 +44,7 @@ impl RegistryNode {
 
     /// Whether a region has just reported that all its replicas are whole.
     pub fn is_whole(&self, region: u8, now: Ms) -> bool {
-        self.heard.get(&region).is_some_and(|heard| now < heard.whole_at + 1_500)
+        self.health.get(&region).is_some_and(|health| now < health.whole_at + 1_500)
     }
 
     /// Whether a store is below its reported position.
@@ -53,7 +53,7 @@ impl RegistryNode {
     }
 
     pub fn position(&self, region: u8) -> u64 {
-        self.heard.get(&region).map_or(0, |heard| heard.position)
+        self.health.get(&region).map_or(0, |health| health.position)
     }
 }
 
@@ -85,12 +85,12 @@ impl World {
         }
         self.trace.say(self.now, || format!("registry: {command:?}"));
         if self.registry.changes.len() > before {
-            self.tell_all();
+            self.broadcast();
         }
         answer
     }
 
-    fn tell_all(&mut self) {
+    fn broadcast(&mut self) {
         let upto = self.registry.changes.len();
         let everybody: Vec<ProcessRun> =
             self.processes.values().filter(|p| p.is_up).map(|p| p.who()).collect();
@@ -117,11 +117,11 @@ impl World {
                     && before < Some(self.incarnation(region))
                 {
                     // Positions that are reported from now on belong to the new incarnation.
-                    self.registry.heard.entry(region).or_default().position = 0;
+                    self.registry.health.entry(region).or_default().position = 0;
                 }
                 if let (Some(who), Answer::Session { no }) = (from, &answer) {
-                    let told = Event::For(who, ProcessEvent::Session { no: *no });
-                    self.send(Place::Registry, Place::Region(who.at.region), told);
+                    let reply = Event::For(who, ProcessEvent::Session { no: *no });
+                    self.send(Place::Registry, Place::Region(who.at.region), reply);
                 }
             }
             ToRegistry::Heartbeat { who, incarnation, healthy, whole, position } => {
@@ -130,27 +130,27 @@ impl World {
                     return;
                 }
                 let now = self.now;
-                let heard = self.registry.heard.entry(who.at.region).or_default();
+                let health = self.registry.health.entry(who.at.region).or_default();
                 if healthy {
-                    heard.healthy_at = now;
-                    heard.position = heard.position.max(position);
+                    health.healthy_at = now;
+                    health.position = health.position.max(position);
                 }
                 if healthy && whole {
-                    heard.whole_at = now;
+                    health.whole_at = now;
                 }
             }
             ToRegistry::Identify { who, generation } => {
                 let incarnation = self.incarnation(who.at.region);
                 let known = self.registry.position(who.at.region);
-                let told = ProcessEvent::Identified { generation, known, incarnation };
-                self.send(Place::Registry, Place::Region(who.at.region), Event::For(who, told));
+                let reply = ProcessEvent::Identified { generation, known, incarnation };
+                self.send(Place::Registry, Place::Region(who.at.region), Event::For(who, reply));
             }
             ToRegistry::ReadShow { who, show } => {
                 let id = self.names.shows[usize::from(show)];
                 let Some(record) = self.registry.state.show(id) else { return };
                 let incarnations = (0..self.setup.regions).map(|region| self.incarnation(region)).collect();
-                let told = Event::For(who, ProcessEvent::ShowRead { record, incarnations });
-                self.send(Place::Registry, Place::Region(who.at.region), told);
+                let reply = Event::For(who, ProcessEvent::ShowRead { record, incarnations });
+                self.send(Place::Registry, Place::Region(who.at.region), reply);
             }
         }
     }
@@ -174,13 +174,15 @@ impl World {
         }
         for region in 0..self.setup.regions {
             let name = self.names.regions[usize::from(region)].clone();
-            let heard = self.registry.heard.get(&region).copied().unwrap_or_default();
-            let last = heard.healthy_at.max(self.registry.elected_at);
+            let health = self.registry.health.get(&region).copied().unwrap_or_default();
+            let last = health.healthy_at.max(self.registry.elected_at);
             match self.region_state(region) {
                 None => {}
                 Some(RegionState::Down) => {
                     let now = self.now;
-                    if heard.healthy_at > 0 && now < heard.healthy_at + 1_000 && now < heard.whole_at + 1_000
+                    if health.healthy_at > 0
+                        && now < health.healthy_at + 1_000
+                        && now < health.whole_at + 1_000
                     {
                         self.command(&Command::RegionUp { region: name });
                     }

@@ -135,11 +135,11 @@ impl Setup {
         if setup.small_messages {
             setup.page = 2;
         }
-        setup.told()
+        setup.with_script()
     }
 
     /// A script needs one show that all customers want, and links without random faults.
-    fn told(mut self) -> Self {
+    fn with_script(mut self) -> Self {
         (self.regions, self.clients, self.think) = match self.emphasis {
             // Few entries are under way at once, so that some regions lack entries that others have.
             Emphasis::StaleTail => (3, 4, (20, 150)),

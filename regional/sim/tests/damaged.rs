@@ -36,7 +36,7 @@ const DAMAGES: &[(&str, &str, Damage)] = &[
     ("a key took effect at two places", "S7", two_places),
     ("a refused command is in the journal", "S7", refused),
     ("a command that was not done is in the journal", "S7", not_done),
-    ("a command has no request", "S7", nobody),
+    ("a command has no request", "S7", without_request),
     ("a ballot begins to lead twice", "S3", |h| again(h, |event| matches!(event, Event::Led { .. }), false)),
     ("a lower ballot follows", "S3", |h| last_ballot(h, |ballot| ballot.epoch = 0)),
     ("a ballot writes without beginning to lead", "S3", |h| last_ballot(h, |ballot| ballot.attempt += 1)),
@@ -333,7 +333,7 @@ fn not_done(history: &mut History) -> Option<()> {
     denied(history, Response::NotDone)
 }
 
-fn nobody(history: &mut History) -> Option<()> {
+fn without_request(history: &mut History) -> Option<()> {
     let key = done(history).find(|operation| operation.key.is_some())?.key.clone();
     history.operations.retain(|operation| operation.key != key);
     Some(())

@@ -148,13 +148,13 @@ async fn global_receives_each_line_once_despite_failures() {
     .await;
     stop.cancel();
     running.await.unwrap();
-    let told: Vec<SentLine> = global.audit().received.clone();
-    assert_eq!(told.len(), 6, "the response was lost, so all were sent twice");
-    let ids: BTreeSet<&str> = told.iter().map(|line| line.id.as_str()).collect();
-    let targets: BTreeSet<String> = told.iter().map(|line| line.target.clone()).collect();
+    let audit_lines: Vec<SentLine> = global.audit().received.clone();
+    assert_eq!(audit_lines.len(), 6, "the response was lost, so all were sent twice");
+    let ids: BTreeSet<&str> = audit_lines.iter().map(|line| line.id.as_str()).collect();
+    let targets: BTreeSet<String> = audit_lines.iter().map(|line| line.target.clone()).collect();
     assert_eq!((ids.len(), targets), (3, wanted), "the repeated lines have the same ids");
     assert!(
-        told.iter().all(|line| line.actor.starts_with("usr_")
+        audit_lines.iter().all(|line| line.actor.starts_with("usr_")
             && line.address == "203.0.113.9"
             && line.region == "eu")
     );
@@ -179,12 +179,12 @@ async fn an_operator_order_is_audited_with_its_outcome_unless_it_is_refused() {
     }
     // A process that crashes before it receives the outcome.
     drop(RegistryCommandRecord::begin(app, line("show.move")).await.unwrap());
-    let told: Vec<_> =
+    let audit_lines: Vec<_> =
         waiting(app).await.into_iter().map(|(action, _, _, after, _)| (action, after)).collect();
     let unknown = json!({ "outcome": "unknown" });
     let expected =
         [("region.drain", json!({"n": 7})), ("region.restored", unknown.clone()), ("show.move", unknown)];
-    assert_eq!(told, expected.map(|(action, after)| (action.to_owned(), after)));
+    assert_eq!(audit_lines, expected.map(|(action, after)| (action.to_owned(), after)));
     // Lines of unknown outcome are not due yet.
     let client = app.pool.get().await.unwrap();
     assert_eq!(outbox::due(&client, 10).await.unwrap().len(), 1);
@@ -342,14 +342,14 @@ fn staff_actions_on_a_show_are_audited_and_customer_actions_are_not() {
     let decision = strict.ask(by_staff(staff, Command::Reserve(reserve)));
     assert!(matches!(decision, Decision::Do(_)), "{decision:?}");
 
-    let told = |stage: &Stage| -> Vec<Line> {
+    let audit_lines = |stage: &Stage| -> Vec<Line> {
         let entries = (1..).zip(&stage.journal);
         let audited: Vec<PositionedRecord> = entries
             .flat_map(|(seq, groups)| relevant_records(seq, groups, true).collect::<Vec<_>>())
             .collect();
         audited.iter().flat_map(|audited| lines(&stage.show, audited)).collect()
     };
-    let lines = told(&stage);
+    let lines = audit_lines(&stage);
     let seen: Vec<_> =
         lines.iter().map(|l| (l.action, l.target.clone(), json!(l.before), json!(l.after))).collect();
     assert_eq!(seen, expected);
@@ -358,9 +358,9 @@ fn staff_actions_on_a_show_are_audited_and_customer_actions_are_not() {
     assert!(!text.contains("Smith"), "{text}");
     let ids: BTreeSet<_> = lines.iter().map(|line| line.id.0).collect();
     assert_eq!(ids.len(), lines.len());
-    assert_eq!(told(&stage), lines, "every reader of the journal derives the same lines and ids");
+    assert_eq!(audit_lines(&stage), lines, "every reader of the journal derives the same lines and ids");
 
-    let waived_lines = told(&strict);
+    let waived_lines = audit_lines(&strict);
     assert_eq!(waived_lines.len(), 1, "{waived_lines:?}");
     assert_eq!((waived_lines[0].action, &waived_lines[0].target), ("reservation.waive", &waived.to_string()));
     assert_eq!(waived_lines[0].after.as_ref().unwrap()["waived"], json!(["seat-limit"]));

@@ -124,8 +124,8 @@ async fn only_a_manager_of_the_region_writes() {
         ("POST", format!("/v1/cinemas/{id}/halls")),
     ];
     for (method, path) in calls {
-        let nobody = test.send(method, &path, &[], Some(json!({}))).await;
-        assert_eq!(nobody.status, 401, "{method} {path}");
+        let anonymous = test.send(method, &path, &[], Some(json!({}))).await;
+        assert_eq!(anonymous.status, 401, "{method} {path}");
         let other = test.send(method, &path, &[("authorization", &stranger)], Some(json!({}))).await;
         assert_eq!((other.status.as_u16(), other.code()), (403, "forbidden"), "{method} {path}");
     }

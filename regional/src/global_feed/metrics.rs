@@ -18,7 +18,7 @@ pub struct Metrics {
     pub connected: IntGauge,
     /// `marquee_feed_refused_total`
     pub refused: IntCounter,
-    heard_at_ms: Arc<AtomicI64>,
+    last_contact_ms: Arc<AtomicI64>,
 }
 
 impl Metrics {
@@ -35,8 +35,8 @@ impl Metrics {
         let named = "the names are well formed";
         let (position, connected) = (position.expect(named), connected.expect(named));
         let (refused, age) = (refused.expect(named), age.expect(named));
-        let heard_at_ms = Arc::new(AtomicI64::new(0));
-        let age = Age { gauge: age, heard_at_ms: heard_at_ms.clone() };
+        let last_contact_ms = Arc::new(AtomicI64::new(0));
+        let age = Age { gauge: age, last_contact_ms: last_contact_ms.clone() };
         let collectors: [Box<dyn Collector>; 4] = [
             Box::new(position.clone()),
             Box::new(connected.clone()),
@@ -48,22 +48,22 @@ impl Metrics {
                 tracing::error!(%error, "cannot register a metric of the feed");
             }
         }
-        Self { position, connected, refused, heard_at_ms }
+        Self { position, connected, refused, last_contact_ms }
     }
 
     pub fn record_contact(&self, at: Timestamp) {
-        self.heard_at_ms.fetch_max(at.as_millisecond(), Ordering::Relaxed);
+        self.last_contact_ms.fetch_max(at.as_millisecond(), Ordering::Relaxed);
     }
 
     /// `None`: there has been no contact yet.
     pub fn age(&self) -> Option<Duration> {
-        age_since(&self.heard_at_ms)
+        age_since(&self.last_contact_ms)
     }
 }
 
-fn age_since(heard_at_ms: &AtomicI64) -> Option<Duration> {
-    let heard_at_ms = Some(heard_at_ms.load(Ordering::Relaxed)).filter(|ms| *ms != 0)?;
-    let millis = Timestamp::now().as_millisecond() - heard_at_ms;
+fn age_since(last_contact_ms: &AtomicI64) -> Option<Duration> {
+    let last_contact_ms = Some(last_contact_ms.load(Ordering::Relaxed)).filter(|ms| *ms != 0)?;
+    let millis = Timestamp::now().as_millisecond() - last_contact_ms;
     Some(Duration::from_millis(u64::try_from(millis).unwrap_or(0)))
 }
 
@@ -71,7 +71,7 @@ fn age_since(heard_at_ms: &AtomicI64) -> Option<Duration> {
 /// with `global`.
 struct Age {
     gauge: Gauge,
-    heard_at_ms: Arc<AtomicI64>,
+    last_contact_ms: Arc<AtomicI64>,
 }
 
 impl Collector for Age {
@@ -80,7 +80,7 @@ impl Collector for Age {
     }
 
     fn collect(&self) -> Vec<MetricFamily> {
-        let Some(age) = age_since(&self.heard_at_ms) else { return Vec::new() };
+        let Some(age) = age_since(&self.last_contact_ms) else { return Vec::new() };
         self.gauge.set(age.as_secs_f64());
         self.gauge.collect()
     }

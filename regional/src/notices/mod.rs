@@ -72,21 +72,22 @@ pub fn causes_notices(event: &Event) -> bool {
 /// The notices of a group. `show` is the state after the group, or any later state.
 pub fn notices(show: &Show, audited: &PositionedRecord) -> Vec<Notice> {
     let PositionedRecord { seq, index, group } = audited;
-    let told = group.events.iter().enumerate().flat_map(|(n, event)| -> Vec<Notice> {
+    let derived = group.events.iter().enumerate().flat_map(|(n, event)| -> Vec<Notice> {
         let id = |purpose: &str| event_id(purpose, show.plan.facts.show, *seq, *index, n, group.at);
         match event {
             Event::PaymentCompleted { payment, .. } => {
                 let paid = show.payments.get(payment).map(|payment| show.reservation_of(payment.value()));
-                let told = |paid| notice(show, paid, "order_confirmed", id(PURPOSE), group.at, |_| true);
-                paid.and_then(told).into_iter().collect()
+                let to_notice = |paid| notice(show, paid, "order_confirmed", id(PURPOSE), group.at, |_| true);
+                paid.and_then(to_notice).into_iter().collect()
             }
             // Without an actor the system canceled the reservation, which it does only after the whole show was
             // canceled.
             Event::Canceled(cancellation) if group.by.is_none() && show.status == ShowStatus::Canceled => {
                 let canceled = show.reservations.get(&cancellation.reservation);
                 let lost = |ticket: &Ticket| cancellation.seats.contains(&ticket.seat);
-                let told = |canceled| notice(show, canceled, "show_canceled", id(PURPOSE), group.at, lost);
-                canceled.and_then(told).into_iter().collect()
+                let to_notice =
+                    |canceled| notice(show, canceled, "show_canceled", id(PURPOSE), group.at, lost);
+                canceled.and_then(to_notice).into_iter().collect()
             }
             Event::Rescheduled { starts_at, was } => {
                 let zone = &show.plan.facts.time_zone;
@@ -105,19 +106,23 @@ pub fn notices(show: &Show, audited: &PositionedRecord) -> Vec<Notice> {
             }
             Event::SeatsMoved { reservation, moves, .. } => {
                 let moved = show.reservations.get(reservation);
-                let told = |moved| notice(show, moved, "seats_moved", id(PURPOSE), group.at, is_valid);
+                let to_notice = |moved| notice(show, moved, "seats_moved", id(PURPOSE), group.at, is_valid);
                 let old = moves.iter().map(|moved| show.plan.place(moved.from).name.to_owned()).collect();
-                moved.and_then(told).map(|notice| Notice { was_seats: old, ..notice }).into_iter().collect()
+                moved
+                    .and_then(to_notice)
+                    .map(|notice| Notice { was_seats: old, ..notice })
+                    .into_iter()
+                    .collect()
             }
             Event::ConfirmationRequested { reservation, .. } => {
                 let paid = show.reservations.get(reservation);
-                let told = |paid| notice(show, paid, "order_confirmed", id(PURPOSE), group.at, is_valid);
-                paid.and_then(told).into_iter().collect()
+                let to_notice = |paid| notice(show, paid, "order_confirmed", id(PURPOSE), group.at, is_valid);
+                paid.and_then(to_notice).into_iter().collect()
             }
             _ => Vec::new(),
         }
     });
-    told.collect()
+    derived.collect()
 }
 
 const PURPOSE: &str = "marquee notice of a show's event";
@@ -140,13 +145,13 @@ fn to_ticket_holders(
     was_starts_at: Option<&str>,
 ) -> Vec<Notice> {
     let held = show.reservations.values().filter(|held| had_tickets(show, held, at));
-    let told = held.filter_map(|held| {
+    let derived = held.filter_map(|held| {
         let id = id(&format!("{PURPOSE}, for {}", held.id));
         let notice = notice(show, held, "show_rescheduled", id, at, is_valid)?;
         let (starts_at, was_starts_at) = (starts_at.to_owned(), was_starts_at.map(str::to_owned));
         Some(Notice { starts_at, was_starts_at, ..notice })
     });
-    told.collect()
+    derived.collect()
 }
 
 /// Whether the reservation is paid and was already paid at `then`. Customers who paid later knew the new time.

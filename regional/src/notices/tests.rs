@@ -11,7 +11,7 @@ use super::*;
 use crate::projection::records::relevant_records;
 use crate::testing::{FakeGlobal, TestRegion, wait_until};
 
-fn told(stage: &Stage, notices_wanted: bool) -> Vec<Notice> {
+fn derive_notices(stage: &Stage, notices_wanted: bool) -> Vec<Notice> {
     let entries = (1..).zip(&stage.journal);
     let groups =
         entries.flat_map(|(seq, groups)| relevant_records(seq, groups, notices_wanted).collect::<Vec<_>>());
@@ -42,7 +42,7 @@ fn a_customer_gets_notices_of_the_payment_and_of_the_shows_cancellation() {
     let reference = stage.reservation(first).reference.to_string();
     stage.tell(Command::CancelShow { reason: "flood".into() });
     stage.tell(Command::CancelRest { limit: 10, chance: 77 });
-    let notices = told(&stage, true);
+    let notices = derive_notices(&stage, true);
     let expected = [
         ("order_confirmed", Recipient::Customer(ann), json!(["A3", "A4"])),
         ("order_confirmed", Recipient::Customer(bob), json!(["B1"])),
@@ -56,10 +56,10 @@ fn a_customer_gets_notices_of_the_payment_and_of_the_shows_cancellation() {
         (notice.starts_at.as_str(), notice.cinema.as_str()),
         ("2027-03-02T13:00:00+01:00", "Lichtburg")
     );
-    assert_eq!(told(&stage, true), notices, "deriving them again results in the same ids");
+    assert_eq!(derive_notices(&stage, true), notices, "deriving them again results in the same ids");
     let ids: std::collections::BTreeSet<_> = notices.iter().map(|notice| notice.id).collect();
     assert_eq!(ids.len(), 3);
-    assert!(told(&stage, false).is_empty(), "notices are switched off");
+    assert!(derive_notices(&stage, false).is_empty(), "notices are switched off");
 }
 
 #[test]
@@ -83,7 +83,7 @@ fn rescheduling_creates_one_notice_for_each_paid_reservation() {
     stage.now += SignedDuration::from_secs(1);
     stage.tell(reschedule(was));
 
-    let all = told(&stage, true);
+    let all = derive_notices(&stage, true);
     let times: Vec<&Notice> = all.iter().filter(|notice| notice.kind == "show_rescheduled").collect();
     let (to_ann, to_late) = (Recipient::Customer(ann), Recipient::Customer(late));
     let who: Vec<_> = times.iter().map(|n| (n.recipient.clone(), n.reservation, json!(n.seats))).collect();
@@ -98,12 +98,12 @@ fn rescheduling_creates_one_notice_for_each_paid_reservation() {
     assert_eq!(who, expected);
     // Each notice has the times of its own event, whatever happened later.
     let (old, new) = ("2027-03-02T13:00:00+01:00", "2027-03-02T14:00:00+01:00");
-    let told_times: Vec<_> =
+    let notice_times: Vec<_> =
         times.iter().map(|n| (n.was_starts_at.as_deref().unwrap(), &*n.starts_at)).collect();
-    assert_eq!(told_times, [(old, new), (old, new), (new, old), (new, old), (new, old)]);
+    assert_eq!(notice_times, [(old, new), (old, new), (new, old), (new, old), (new, old)]);
     let ids: std::collections::BTreeSet<_> = all.iter().map(|notice| notice.id).collect();
     assert_eq!(ids.len(), all.len(), "one notice for each event and reservation");
-    assert_eq!(told(&stage, true), all, "deriving them again results in the same ids");
+    assert_eq!(derive_notices(&stage, true), all, "deriving them again results in the same ids");
 }
 
 #[test]
@@ -122,7 +122,7 @@ fn ticket_holders_get_a_notice_if_another_time_zone_changes_the_local_time() {
         starts_at: Some(stage.show.starts_at + SignedDuration::from_hours(1)),
         ..ChangeShow::default()
     }));
-    let all = told(&stage, true);
+    let all = derive_notices(&stage, true);
     let times: Vec<_> = all[1..]
         .iter()
         .map(|n| (n.kind, n.reservation, n.was_starts_at.as_deref().unwrap(), &*n.starts_at))
@@ -145,7 +145,7 @@ fn corrections_of_a_paid_order_create_notices_for_its_customer() {
     stage.tell(Command::MoveSeats(MoveSeats { reservation, moves, reason, blocks_old: true, chance: 9 }));
     let new = Contact::new([8; 6], b"new");
     stage.tell(Command::RequestConfirmation { reservation, contact: Some(new.clone()) });
-    let all = told(&stage, true);
+    let all = derive_notices(&stage, true);
     let [_, moved, confirmed] = &all[..] else { panic!("{all:?}") };
     assert_eq!(
         (moved.kind, json!(moved.seats), json!(moved.was_seats)),
@@ -164,7 +164,7 @@ fn a_guest_gets_notices_only_if_an_address_was_given() {
         stage.start_payment(held, Method::Cash).unwrap();
     }
     let expected = [("order_confirmed", Recipient::Guest(contact), json!(["B3"]))];
-    assert_eq!(seen(&told(&stage, true)), expected);
+    assert_eq!(seen(&derive_notices(&stage, true)), expected);
 }
 
 #[tokio::test]
@@ -175,7 +175,7 @@ async fn pending_notices_reach_global_with_the_addresses_that_can_be_decrypted()
     let mut stage = Stage::new();
     let ann = UserId::new();
     stage.buy(ann, &["A3"]);
-    let paid = Notice { at: Timestamp::now(), ..told(&stage, true).remove(0) };
+    let paid = Notice { at: Timestamp::now(), ..derive_notices(&stage, true).remove(0) };
     let unopened = Contact::new([7; 6], &[2, 0, 0, 1]);
     let guest = Notice { id: Uuid::now_v7(), recipient: Recipient::Guest(unopened), ..paid.clone() };
     put(&client, std::slice::from_ref(&paid)).await.unwrap();
@@ -195,10 +195,10 @@ async fn pending_notices_reach_global_with_the_addresses_that_can_be_decrypted()
     wait_until("the guest's notice", async || global.notices().len() == 2).await;
     stop.cancel();
     running.await.unwrap();
-    let told = global.notices();
-    let facts: Vec<_> = told.iter().map(|n| (n.user_id.as_str(), n.address.as_str())).collect();
+    let delivered = global.notices();
+    let facts: Vec<_> = delivered.iter().map(|n| (n.user_id.as_str(), n.address.as_str())).collect();
     assert_eq!(facts, [(ann.to_string().as_str(), ""), ("", "ada@example.org")]);
-    assert!(told.iter().all(|n| n.reservation_id == paid.reservation.to_string() && n.seats == ["A3"]));
+    assert!(delivered.iter().all(|n| n.reservation_id == paid.reservation.to_string() && n.seats == ["A3"]));
 }
 
 #[tokio::test]
@@ -208,7 +208,7 @@ async fn old_and_duplicate_notices_are_not_written() {
     let client = pool.get().await.unwrap();
     let mut stage = Stage::new();
     stage.buy(UserId::new(), &["A3"]);
-    let mut notice = told(&stage, true).remove(0);
+    let mut notice = derive_notices(&stage, true).remove(0);
     notice.at = Timestamp::now();
     let old = Notice { id: Uuid::now_v7(), at: notice.at - MAX_AGE, ..notice.clone() };
     for _ in 0..2 {

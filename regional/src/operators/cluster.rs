@@ -131,10 +131,11 @@ pub async fn cluster(State(app): State<App>) -> Result<Json<Cluster>, Problem> {
     };
     let known = app.view.regions();
     let regions = known.iter().map(|region| {
-        let heard = status.heard.iter().find(|heard| heard.region == region.name.as_str());
+        let region_health =
+            status.region_health.iter().find(|region_health| region_health.region == region.name.as_str());
         RegionHealth {
-            well: heard.map(|heard| heard.well).filter(|_| leads),
-            well_for_ms: heard.and_then(|heard| heard.well_for_ms).filter(|_| leads),
+            well: region_health.map(|region_health| region_health.well).filter(|_| leads),
+            well_for_ms: region_health.and_then(|region_health| region_health.well_for_ms).filter(|_| leads),
             processes: processes(&region.name),
             region: RegionView::of(&app, region),
         }

@@ -131,7 +131,7 @@ async fn drain(
     Path(name): Path<String>,
 ) -> Result<Response, Problem> {
     let name = known(&app, &name)?;
-    tracing::warn!(region = %name, by = who(&authorized), "operator drains a region");
+    tracing::warn!(region = %name, by = operator_name(&authorized), "operator drains a region");
     let order = begin(&app, &authorized, &origin, "region.drain", &name).await?;
     let drained = app.registry.drain(&name).await;
     order.record_outcome(&app, &drained, audited).await;
@@ -158,7 +158,7 @@ async fn undrain(
     Path(name): Path<String>,
 ) -> Result<Response, Problem> {
     let name = known(&app, &name)?;
-    tracing::warn!(region = %name, by = who(&authorized), "operator undrains a region");
+    tracing::warn!(region = %name, by = operator_name(&authorized), "operator undrains a region");
     let order = begin(&app, &authorized, &origin, "region.undrain", &name).await?;
     let undrained = app.registry.undrain(&name).await;
     order.record_outcome(&app, &undrained, audited).await;
@@ -185,7 +185,7 @@ async fn restored(
     let name = known(&app, &name)?;
     let record = app.view.regions().into_iter().find(|region| region.name == name);
     let incarnation = record.ok_or_else(|| Problem::not_found("region"))?.incarnation;
-    tracing::warn!(region = %name, by = who(&authorized), incarnation, "operator declares a store restored");
+    tracing::warn!(region = %name, by = operator_name(&authorized), incarnation, "operator declares a store restored");
     let order = begin(&app, &authorized, &origin, "region.restored", &name).await?;
     let declared = app.registry.report_lost_store(&name, incarnation).await;
     order.record_outcome(&app, &declared, audited).await;
@@ -238,7 +238,7 @@ async fn give_up(
 ) -> Result<Response, Problem> {
     let name = known(&app, &name)?;
     require_int64("at_risk", body.at_risk)?;
-    tracing::warn!(region = %name, by = who(&authorized), at_risk = body.at_risk, "operator gives up a region");
+    tracing::warn!(region = %name, by = operator_name(&authorized), at_risk = body.at_risk, "operator gives up a region");
     let order = begin(&app, &authorized, &origin, "region.give_up", &name).await?;
     let given_up = app.registry.give_up(&name, body.at_risk).await;
     let outcome = |(region, at_risk): &(RegionRecord, u64)| json!({ "state": RegionState::from(region.state), "incarnation": region.incarnation, "at_risk": at_risk });
@@ -279,7 +279,7 @@ fn known(app: &App, name: &str) -> Result<RegionName, Problem> {
     found.ok_or_else(|| Problem::not_found("region"))
 }
 
-fn who(authorized: &Authorized) -> String {
+fn operator_name(authorized: &Authorized) -> String {
     authorized.user().map_or_else(|| "nobody".to_owned(), |user| user.to_string())
 }
 

@@ -180,7 +180,7 @@ pub async fn start_move(
         return Err(Problem::conflict("unknown-region", "there is no region of that name; see /v1/regions"));
     };
     let asked = if_epoch.unwrap_or(host.epoch);
-    tracing::warn!(show = %id, %to, epoch = asked, by = who(&authorized), "operator moves a show");
+    tracing::warn!(show = %id, %to, epoch = asked, by = operator_name(&authorized), "operator moves a show");
     let line = Line::new(app.region(), authorized.user(), origin.address_text(), "show.move", id.to_string());
     let order = RegistryCommandRecord::begin(
         &app,

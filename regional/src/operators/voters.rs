@@ -37,7 +37,7 @@ pub async fn admit(
     origin: RequestOrigin,
     Path(id): Path<u64>,
 ) -> Result<Response, Problem> {
-    tracing::warn!(voter = id, by = who(&authorized), "operator admits a voter");
+    tracing::warn!(voter = id, by = operator_name(&authorized), "operator admits a voter");
     let order = begin(&app, &authorized, &origin, "voter.admit", id).await?;
     let changed = app.registry.admit_voter(id).await;
     respond(&app, order, changed).await
@@ -62,7 +62,7 @@ pub async fn remove(
     origin: RequestOrigin,
     Path(id): Path<u64>,
 ) -> Result<Response, Problem> {
-    tracing::warn!(voter = id, by = who(&authorized), "operator removes a voter");
+    tracing::warn!(voter = id, by = operator_name(&authorized), "operator removes a voter");
     let order = begin(&app, &authorized, &origin, "voter.remove", id).await?;
     let changed = app.registry.remove_voter(id).await;
     respond(&app, order, changed).await

@@ -100,7 +100,7 @@ async fn accounts_at_one_address_cannot_hold_the_same_seats_by_turns() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_address_of_another_person_reveals_nothing_and_blocks_nobody() {
+async fn the_address_of_another_person_reveals_nothing_and_blocks_no_purchase() {
     let office = BoxOffice::open_changed(|facts| facts.max_seats_per_customer = Some(2)).await;
     office.region.deliver_month_keys();
     let [ada, eve] = [(); 2].map(|()| office.sign_in("customer"));

@@ -14,7 +14,7 @@ use crate::app::App;
 #[derive(Clone, Copy, Debug, Default, Deserialize, utoipa::IntoParams)]
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
-pub struct Watching {
+pub struct WatchQuery {
     /// The format of a `snapshot`: `full`, or `compact` with one letter for each seat.
     #[param(inline)]
     format: Option<Whole>,
@@ -38,7 +38,7 @@ pub enum Whole {
 /// received before.
 #[utoipa::path(
     get, path = "/v1/shows/{id}/seats/events", tag = "shows", operation_id = "watch_seats",
-    params(("id" = ShowId, Path), Watching,
+    params(("id" = ShowId, Path), WatchQuery,
            ("Last-Event-ID" = Option<String>, Header, description = "The `id` of the last received event", example = "1.42")),
     responses((status = 200, description = "Events with a `SeatMap` (or `CompactSeatMap`) or a `SeatChange` as data",
                body = SeatChange<'static>, content_type = "text/event-stream"))
@@ -46,7 +46,7 @@ pub enum Whole {
 pub async fn watch(
     State(app): State<App>,
     Path(id): Path<ShowId>,
-    Query(query): Query<Watching>,
+    Query(query): Query<WatchQuery>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let seen = headers.get("last-event-id").map(last_event).transpose()?;

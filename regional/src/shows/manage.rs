@@ -189,7 +189,7 @@ pub async fn change(
     let change = check(&host, &body)?;
     conditions.require_version(seq)?;
     if let Some(starts_at) = body.starts_at {
-        book_anew(&app, &host, starts_at).await?;
+        rebook_hall(&app, &host, starts_at).await?;
     }
     let request = caller(&authorized, origin).request(Command::ChangeShow(change), None, "", &body);
     let request = request?;
@@ -233,7 +233,7 @@ fn check(host: &ShowHandle, body: &ShowPatch) -> Result<ChangeShow, Problem> {
 
 /// Also books the hall for the new time. One of the two bookings is deleted later, depending on whether the change
 /// succeeds.
-async fn book_anew(app: &App, host: &ShowHandle, starts_at: Timestamp) -> Result<(), Problem> {
+async fn rebook_hall(app: &App, host: &ShowHandle, starts_at: Timestamp) -> Result<(), Problem> {
     let (show, hall, ends_at) = host.read(|show| {
         let facts = &show.plan.facts;
         (facts.show, facts.hall, facts.ends_at(starts_at))

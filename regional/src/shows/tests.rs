@@ -45,11 +45,11 @@ async fn get(address: SocketAddr, path: &str, headers: &[(&str, &str)]) -> Answe
 /// All of a response that does not differ between requests.
 fn seen(answer: &Answer) -> (StatusCode, Vec<(String, String)>, String) {
     let own = |name: &str| ["date", "x-request-id"].contains(&name);
-    let told = answer.headers.iter().filter(|(name, _)| !own(name.as_str()));
-    let mut told: Vec<(String, String)> =
-        told.map(|(name, value)| (name.to_string(), value.to_str().unwrap().to_owned())).collect();
-    told.sort();
-    (answer.status, told, answer.body.clone())
+    let entries = answer.headers.iter().filter(|(name, _)| !own(name.as_str()));
+    let mut entries: Vec<(String, String)> =
+        entries.map(|(name, value)| (name.to_string(), value.to_str().unwrap().to_owned())).collect();
+    entries.sort();
+    (answer.status, entries, answer.body.clone())
 }
 
 #[test]
@@ -109,9 +109,9 @@ async fn the_fast_path_and_the_router_return_the_same_seat_map() {
     assert!(ready("", &[("cache-control", "no-cache")]).await.is_none());
     assert!(ready("?format=other", &[]).await.is_none());
     let counted = || {
-        let told = prometheus::TextEncoder::new().encode_to_string(&prometheus::gather()).unwrap();
+        let exported = prometheus::TextEncoder::new().encode_to_string(&prometheus::gather()).unwrap();
         let line = r#"marquee_http_requests_total{code="200",method="GET",route="/v1/shows/{id}/seats"} "#;
-        told.lines().find_map(|told| told.strip_prefix(line)?.parse::<u64>().ok())
+        exported.lines().find_map(|sample| sample.strip_prefix(line)?.parse::<u64>().ok())
     };
     let before = counted().unwrap();
     get(whole, &path, &[]).await;

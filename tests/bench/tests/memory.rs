@@ -82,7 +82,7 @@ async fn measure(server: &TestPostgres, shows: u32, seats: u32, mixes: &[Mix]) {
     for Mix { how, part, paid, most: [most, most_busy] } in mixes {
         let first = marquee.shows();
         let each = |allocated: usize| allocated.saturating_sub(before) / shows as usize;
-        marquee.lead_more(shows, seats).await.unwrap();
+        marquee.add_led_shows(shows, seats).await.unwrap();
         let empty = each(allocated());
         sell(&marquee, first..first + shows, seats / part, *paid).await;
         let busy = each(allocated());
@@ -123,9 +123,9 @@ async fn shows_fit_into_memory() {
     let active: u32 = std::env::var("MEMORY_ACTIVE").map_or(50, |text| text.parse().unwrap());
     let mut marquee = process(&server, "many", 2, 300).await;
     let before = rested().await;
-    marquee.know_more(100_000);
+    marquee.add_idle_shows(100_000);
     let known = allocated().saturating_sub(before);
-    marquee.lead_more(active, 300).await.unwrap();
+    marquee.add_led_shows(active, 300).await.unwrap();
     let all = rested().await.saturating_sub(before);
     println!(
         "100,000 shows known: {} MiB; and {active} of 300 seats led: {} MiB",

@@ -40,12 +40,16 @@ fn every_part_runs_and_counts_something() {
         .arg(out.path())
         .output()
         .unwrap();
-    let said = String::from_utf8_lossy(&ran.stderr);
-    assert!(ran.status.success(), "{said}");
+    let error_output = String::from_utf8_lossy(&ran.stderr);
+    assert!(ran.status.success(), "{error_output}");
     let figures = std::fs::read(out.path().join("figures.json")).unwrap();
     let figures: Value = serde_json::from_slice(&figures).unwrap();
     let reports = figures["reports"].as_array().unwrap();
-    assert_eq!(names(reports, "name"), PARTS.iter().map(|(part, _)| *part).collect::<Vec<_>>(), "{said}");
+    assert_eq!(
+        names(reports, "name"),
+        PARTS.iter().map(|(part, _)| *part).collect::<Vec<_>>(),
+        "{error_output}"
+    );
     for (report, (part, designs)) in reports.iter().zip(PARTS) {
         let lines = report["lines"].as_array().unwrap();
         let measured = names(lines, "design");

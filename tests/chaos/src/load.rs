@@ -102,7 +102,7 @@ impl Load {
     }
 
     /// Begins commands at this rate until `stop` is cancelled.
-    pub async fn go_on(self: Arc<Self>, rate: u32, stop: CancellationToken) {
+    pub async fn generate(self: Arc<Self>, rate: u32, stop: CancellationToken) {
         let mut ticks = tokio::time::interval(TICK);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Skip);
         let (began, mut begun) = (Instant::now(), 0_u64);
@@ -145,7 +145,7 @@ impl Load {
             self.left_out.fetch_add(1, Ordering::Relaxed);
             return;
         }
-        let wish = self.old_wish().unwrap_or_else(|| self.new_wish());
+        let wish = self.command_to_retry().unwrap_or_else(|| self.new_command());
         self.under_way.fetch_add(1, Ordering::Relaxed);
         let load = self.clone();
         tokio::spawn(async move {
@@ -155,13 +155,13 @@ impl Load {
     }
 
     /// A command whose outcome has been unknown for long enough to repeat it.
-    fn old_wish(&self) -> Option<PendingCommand> {
+    fn command_to_retry(&self) -> Option<PendingCommand> {
         let mut unknown = lock(&self.unknown);
         let ripe = unknown.iter().position(|wish| wish.asked_at + AGAIN_AFTER <= self.record.now())?;
         Some(unknown.swap_remove(ripe))
     }
 
-    fn new_wish(&self) -> PendingCommand {
+    fn new_command(&self) -> PendingCommand {
         let mut rng = lock(&self.rng);
         let no = self.next.fetch_add(1, Ordering::Relaxed);
         let kind = match rng.random_range(0..100) {

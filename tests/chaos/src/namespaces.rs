@@ -228,7 +228,7 @@ pub fn call<T: AsRef<OsStr>>(program: &str, words: impl IntoIterator<Item = T>) 
     let mut command = Command::new(program);
     command.args(words).stdin(Stdio::null());
     let output = command.output().with_context(|| format!("cannot run {program}"))?;
-    let said = String::from_utf8_lossy(&output.stderr);
-    ensure!(output.status.success(), "{command:?} failed: {}", said.trim());
+    let error_output = String::from_utf8_lossy(&output.stderr);
+    ensure!(output.status.success(), "{command:?} failed: {}", error_output.trim());
     Ok(())
 }

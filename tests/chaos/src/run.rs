@@ -92,7 +92,7 @@ async fn within(
     let platform = match Platform::start(options).await {
         Ok(platform) => platform,
         Err(error) => {
-            put_away(places.apart, &data);
+            clean_up(places.apart, &data);
             return Err(error);
         }
     };
@@ -103,11 +103,11 @@ async fn within(
     };
     places.wan.change(|links| links.heal());
     platform.stop().await;
-    put_away(places.apart, &data);
+    clean_up(places.apart, &data);
     done
 }
 
-fn put_away(apart: Separation, data: &Path) {
+fn clean_up(apart: Separation, data: &Path) {
     if apart == Separation::Namespaces {
         inject::remove_small_disk(data);
     }
@@ -139,9 +139,9 @@ async fn on_platform(
     let load = Load::new(stage, arguments.seed)?;
     let closing = CancellationToken::new();
     let _closes = closing.clone().drop_guard();
-    tokio::spawn(load.clone().go_on(arguments.rate, closing.clone()));
+    tokio::spawn(load.clone().generate(arguments.rate, closing.clone()));
     tokio::spawn(load.clone().stay_signed_in(closing.clone()));
-    tokio::spawn(tell(load.clone(), closing.clone()));
+    tokio::spawn(report_progress(load.clone(), closing.clone()));
 
     let mut happened: Vec<InjectedFault> = Vec::new();
     for (no, next) in planned.iter().enumerate() {
@@ -282,7 +282,7 @@ async fn all_serve(load: &Load) -> Option<Duration> {
 }
 
 /// Prints the progress every few seconds.
-async fn tell(load: Arc<Load>, stop: CancellationToken) {
+async fn report_progress(load: Arc<Load>, stop: CancellationToken) {
     loop {
         tokio::select! {
             () = stop.cancelled() => return,

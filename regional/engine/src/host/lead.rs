@@ -123,7 +123,7 @@ async fn prepare_next_attempt(
         Why::Refused { promised } => {
             // Another process of this region may lead, or may have led before it died. The next attempt must
             // have a higher number.
-            deps.attempts.beyond(promised.attempt);
+            deps.attempts.raise_to(promised.attempt);
             Ok(())
         }
         Why::Contradiction => {
@@ -282,7 +282,7 @@ impl Ready {
             show,
             leadership,
             pending: PendingState::new(committed.clone()),
-            under_way: VecDeque::new(),
+            in_flight: VecDeque::new(),
             committed,
             is_requested: host.is_requested.clone(),
             seat_map,

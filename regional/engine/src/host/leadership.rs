@@ -122,7 +122,7 @@ impl Leadership {
     }
 
     /// The number of entries that the local store has not acknowledged.
-    pub fn own_under_way(&self) -> usize {
+    pub fn local_writes_in_flight(&self) -> usize {
         self.writes.len()
     }
 
@@ -193,7 +193,7 @@ impl Leadership {
                 }
                 () = self.lease.requested() => Vec::new(),
             };
-            if let Some(since) = self.leader.heard_since() {
+            if let Some(since) = self.leader.lease_start() {
                 self.lease.note(since);
             }
             events.append(&mut self.prove());
@@ -232,7 +232,7 @@ impl Leadership {
             PeerEvent::Answer { from, reply } => {
                 if from == self.term().own {
                     self.asked_own -= 1;
-                    return self.own_answered(*reply);
+                    return self.handle_local_reply(*reply);
                 }
                 let effects = self.leader.answered(&from, *reply);
                 self.count_lag(&from);
@@ -240,7 +240,7 @@ impl Leadership {
             }
             PeerEvent::OwnSilent(why) => {
                 self.asked_own -= 1;
-                return self.own_silent(why);
+                return self.handle_local_failure(why);
             }
             PeerEvent::News { epoch, has_prior } => self.leader.heard(epoch, has_prior),
             PeerEvent::SessionGone => self.leader.stop(Why::Registry),
@@ -255,19 +255,19 @@ impl Leadership {
         self.leader.clock(boot_ms());
         match appended {
             Appended::Done => {
-                let reply = self.own_reply(Answer::Appended { upto: seq, sent });
-                return self.own_answered(reply);
+                let reply = self.local_reply(Answer::Appended { upto: seq, sent });
+                return self.handle_local_reply(reply);
             }
             // The write failed because the outcome of the one before it is unknown, or because another
             // process leads.
             Appended::Lost if self.unsettled.is_some() => {}
-            Appended::Lost if self.is_alone() => return self.over(End::HeadMoved),
+            Appended::Lost if self.is_alone() => return self.end_leadership(End::HeadMoved),
             Appended::Lost => {
                 let effects = self.leader.stop(Why::OwnStore);
                 return self.execute_effects(effects);
             }
             Appended::Failed(why) if self.is_alone() && self.unsettled.is_none() => {
-                return self.over(End::Failed(why));
+                return self.end_leadership(End::Failed(why));
             }
             // Other regions may hold the entry and commit it, so it is written again until the local store
             // has it too.
@@ -287,7 +287,7 @@ impl Leadership {
         self.execute_effects(effects)
     }
 
-    fn own_answered(&mut self, reply: Reply) -> Vec<LeadershipEvent> {
+    fn handle_local_reply(&mut self, reply: Reply) -> Vec<LeadershipEvent> {
         let own = self.term().own.clone();
         let upto = if let Answer::Appended { upto, .. } = reply.answer { upto } else { 0 };
         let effects = self.leader.answered(&own, reply);
@@ -301,19 +301,23 @@ impl Leadership {
         events
     }
 
-    fn own_silent(&mut self, why: String) -> Vec<LeadershipEvent> {
+    fn handle_local_failure(&mut self, why: String) -> Vec<LeadershipEvent> {
         let Some(since) = self.unsettled else {
             // An attempt needs the local store. A leadership can continue with a majority of the other
             // regions.
-            return if self.leader.is_leading() { Vec::new() } else { self.over(End::NoStore(why)) };
+            return if self.leader.is_leading() {
+                Vec::new()
+            } else {
+                self.end_leadership(End::NoStore(why))
+            };
         };
         if since.elapsed() < UNSETTLED {
             return self.repeat_unsettled_writes();
         }
-        self.over(End::NoStore(why))
+        self.end_leadership(End::NoStore(why))
     }
 
-    fn over(&mut self, end: End) -> Vec<LeadershipEvent> {
+    fn end_leadership(&mut self, end: End) -> Vec<LeadershipEvent> {
         self.leader.stop(Why::OwnStore);
         vec![LeadershipEvent::Over(end)]
     }
@@ -322,23 +326,23 @@ impl Leadership {
         let mut events = Vec::new();
         for effect in effects {
             match effect {
-                Effect::Send { to, request } if to == self.term().own => self.give_own(request),
+                Effect::Send { to, request } if to == self.term().own => self.send_to_local_store(request),
                 Effect::Send { to, request } => self.leaders.0.deps.peers.send(&to, self.show, request),
                 Effect::Chosen { last } => events.push(LeadershipEvent::Chosen(last)),
                 Effect::Committed { upto } => events.push(LeadershipEvent::Committed(upto)),
-                Effect::Settled { epoch } => self.tell_settled(epoch),
+                Effect::Settled { epoch } => self.report_settled(epoch),
                 Effect::Stopped(why) => events.push(LeadershipEvent::Over(End::Stopped(why))),
             }
         }
         events
     }
 
-    fn give_own(&mut self, request: Request) {
+    fn send_to_local_store(&mut self, request: Request) {
         match request {
             Request::Extend(append) => self.extend(append),
             // The writes under way will bring the same answer.
             Request::Append(_) if !self.writes.is_empty() => {}
-            request => self.ask_own(request),
+            request => self.request_from_local_store(request),
         }
     }
 
@@ -352,7 +356,7 @@ impl Leadership {
         }
     }
 
-    fn ask_own(&mut self, request: Request) {
+    fn request_from_local_store(&mut self, request: Request) {
         if self.asked_own >= OWN_ASKED {
             return;
         }
@@ -372,7 +376,7 @@ impl Leadership {
         });
     }
 
-    fn own_reply(&self, answer: Answer) -> Reply {
+    fn local_reply(&self, answer: Answer) -> Reply {
         let term = self.term();
         let incarnation = term.incarnations.get(&term.own).copied().unwrap_or_default();
         Reply { incarnation, ballot: term.ballot, answer }
@@ -380,7 +384,7 @@ impl Leadership {
 
     /// Reports to the registry that a change of replicas is settled. The leader repeats this until the
     /// registry's record shows it.
-    fn tell_settled(&self, epoch: u64) {
+    fn report_settled(&self, epoch: u64) {
         let (registry, show) = (self.leaders.0.deps.registry.clone(), self.show);
         tokio::spawn(async move {
             if let Err(error) = registry.settle_replicas(show, epoch).await {

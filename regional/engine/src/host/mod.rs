@@ -217,7 +217,7 @@ impl ShowLeaders {
     }
 
     /// Leads a show that no request needs. It leaves memory soon after the other regions have caught up.
-    async fn lead_quietly(&self, show: ShowId) -> Result<(), HostError> {
+    async fn lead_for_catch_up(&self, show: ShowId) -> Result<(), HostError> {
         let host = self.led(show, None).await?;
         let newest = self.0.deps.view.show(show).map_or(0, |record| record.epoch);
         if host.epoch < newest {
@@ -257,8 +257,8 @@ impl ShowLeaders {
     }
 
     /// The result of an earlier command under the same key: group `index` of entry `seq`.
-    async fn done_before(&self, show: ShowId, seq: u64, index: u32) -> Result<CommandResult, HostError> {
-        self.arrived(show, seq).await?;
+    async fn replay_result(&self, show: ShowId, seq: u64, index: u32) -> Result<CommandResult, HostError> {
+        self.wait_for_entry(show, seq).await?;
         let entry = self.0.deps.journal.entry(show, seq).await.map_err(lead::journal_error)?;
         let group = entry.groups.into_iter().nth(index as usize);
         let group =
@@ -267,7 +267,7 @@ impl ShowLeaders {
     }
 
     /// Waits until the local store has an entry. A majority of other regions may have committed it earlier.
-    async fn arrived(&self, show: ShowId, seq: u64) -> Result<(), HostError> {
+    async fn wait_for_entry(&self, show: ShowId, seq: u64) -> Result<(), HostError> {
         let deadline = tokio::time::Instant::now() + ANSWER_DEADLINE;
         while self.0.deps.journal.last(show).await.map_err(lead::journal_error)? < seq {
             if tokio::time::Instant::now() > deadline {
@@ -344,7 +344,7 @@ impl ShowLeaders {
 
     /// Waits until a region is reachable again.
     async fn region_reachable(&self) {
-        self.0.deps.peers.reached_one().await;
+        self.0.deps.peers.wait_for_reconnect().await;
     }
 }
 

@@ -21,9 +21,9 @@ const MOST: usize = 32;
 const KEPT_FOR: Duration = Duration::from_secs(60);
 
 #[derive(Default)]
-pub(super) struct ReplayCache(Mutex<BTreeMap<ShowId, Kept>>);
+pub(super) struct ReplayCache(Mutex<BTreeMap<ShowId, CachedState>>);
 
-struct Kept {
+struct CachedState {
     /// The ballot of the last entry.
     ballot: Ballot,
     state: Show,
@@ -40,7 +40,7 @@ impl ReplayCache {
         if state.seq < LONG {
             return;
         }
-        let kept = Kept { ballot, state: state.clone(), at: now };
+        let kept = CachedState { ballot, state: state.clone(), at: now };
         let mut all = self.all();
         all.retain(|_, kept| now.duration_since(kept.at) < KEPT_FOR);
         if all.len() < MOST || all.contains_key(&show) {
@@ -53,7 +53,7 @@ impl ReplayCache {
         self.all().remove(&show).map(|kept| (kept.ballot, kept.state))
     }
 
-    fn all(&self) -> MutexGuard<'_, BTreeMap<ShowId, Kept>> {
+    fn all(&self) -> MutexGuard<'_, BTreeMap<ShowId, CachedState>> {
         self.0.lock().expect("no code panics while holding it")
     }
 }

@@ -30,11 +30,11 @@ pub(super) const MAX_BATCH: usize = 1_024;
 /// The maximum number of batches that are being written to the local store. A further one is started only
 /// when at least as many commands wait as the last batch had, or none is being written: small batches cost
 /// more than waiting for a commit.
-const MAX_OWN: usize = 3;
+const MAX_LOCAL_WRITES: usize = 3;
 
 /// The maximum number of batches that wait for other regions, which are far away. Batches that the local
 /// store has written do not delay the next ones.
-const MAX_UNDER_WAY: usize = 128;
+const MAX_IN_FLIGHT: usize = 128;
 
 /// How long a show without requests stays in memory.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(600);
@@ -57,7 +57,7 @@ pub(super) struct Task {
     pub leadership: Leadership,
     /// The committed state and, on top, the entries under way.
     pub pending: PendingState,
-    pub under_way: VecDeque<Batch>,
+    pub in_flight: VecDeque<Batch>,
     pub committed: Arc<RwLock<Show>>,
     pub is_requested: Arc<AtomicBool>,
     pub seat_map: Arc<LiveSeatMap>,
@@ -79,7 +79,7 @@ pub(super) struct Batch {
 
 /// A caller, and the answer that it receives once the batch is committed.
 struct PendingAnswer {
-    asker: AnswerSender,
+    caller: AnswerSender,
     /// Err: the entry and the group with the result of an earlier command under the same key.
     answer: Result<CommandResult, (u64, u32)>,
     /// When the command was decided, on the clock that proofs use.
@@ -94,7 +94,7 @@ pub(super) fn now() -> Timestamp {
 
 impl PendingAnswer {
     /// Whether the answer would be wrong if another process had led since.
-    fn is_no(&self) -> bool {
+    fn is_negative(&self) -> bool {
         matches!(self.answer, Ok(CommandResult::Already | CommandResult::Refused { .. }))
     }
 }
@@ -124,9 +124,9 @@ impl Task {
     async fn serve(&mut self) -> &'static str {
         let (mut messages, mut batch_before) = (Vec::new(), 0);
         loop {
-            let passing = !self.is_requested.load(Ordering::Relaxed);
-            let deadline = self.next_deadline(passing);
-            let idle = self.under_way.is_empty();
+            let is_catch_up_only = !self.is_requested.load(Ordering::Relaxed);
+            let deadline = self.next_deadline(is_catch_up_only);
+            let idle = self.in_flight.is_empty();
             let room = messages.len() < MAX_BATCH;
             tokio::select! {
                 biased;
@@ -155,7 +155,7 @@ impl Task {
                     }
                     let unused = self.pending.next_deadline().is_none() && self.seat_map.watchers() == 0;
                     let is_requested = self.is_requested.load(Ordering::Relaxed);
-                    if unused && self.leadership.is_quiet() && passing != is_requested {
+                    if unused && self.leadership.is_quiet() && is_catch_up_only != is_requested {
                         return IDLE_FOR_LONG;
                     }
                     if unused {
@@ -172,9 +172,9 @@ impl Task {
                     }
                 }
             }
-            let own = self.leadership.own_under_way();
-            let worthwhile = own == 0 || (own < MAX_OWN && messages.len() >= batch_before);
-            let possible = self.leadership.is_settled() && self.under_way.len() < MAX_UNDER_WAY;
+            let own = self.leadership.local_writes_in_flight();
+            let worthwhile = own == 0 || (own < MAX_LOCAL_WRITES && messages.len() >= batch_before);
+            let possible = self.leadership.is_settled() && self.in_flight.len() < MAX_IN_FLIGHT;
             if !messages.is_empty() && worthwhile && possible {
                 batch_before = messages.len();
                 if let Err(why) = self.decide_batch(std::mem::take(&mut messages)) {
@@ -185,8 +185,8 @@ impl Task {
     }
 
     /// When to check for expired reservations, drop the second copy of the state, or leave memory.
-    fn next_deadline(&self, passing: bool) -> Instant {
-        let longest = match passing {
+    fn next_deadline(&self, is_catch_up_only: bool) -> Instant {
+        let longest = match is_catch_up_only {
             _ if self.pending.is_ahead() => DROP_COPY_AFTER,
             _ if self.seat_map.watchers() > 0 => WATCHED,
             true => CATCH_UP_IDLE,
@@ -204,17 +204,17 @@ impl Task {
         let (now, since) = (now().max(self.pending.state_mut().last_at), boot_ms());
         let seq = self.leadership.last_seq() + 1;
         let mut groups: Vec<Arc<CommandRecord>> = Vec::new();
-        let lapsed = due(self.pending.state_mut(), now);
-        if !lapsed.is_empty() {
+        let expired = due(self.pending.state_mut(), now);
+        if !expired.is_empty() {
             let group =
-                CommandRecord { at: now, by: None, key: None, trace: None, from: None, events: lapsed };
+                CommandRecord { at: now, by: None, key: None, trace: None, from: None, events: expired };
             self.decide_into(&mut groups, group, seq)?;
         }
         let mut waiting = Vec::with_capacity(messages.len());
         for Message { request, answer } in messages {
             if let Some(refusal) = self.refusals.before(&request, now) {
                 let refused = CommandResult::Refused { refusal, repeated: true };
-                waiting.push(PendingAnswer { asker: answer, answer: Ok(refused), since });
+                waiting.push(PendingAnswer { caller: answer, answer: Ok(refused), since });
                 continue;
             }
             let decided = match decide(self.pending.state_mut(), &request, now) {
@@ -238,12 +238,12 @@ impl Task {
                     Ok(CommandResult::Refused { refusal, repeated: false })
                 }
             };
-            waiting.push(PendingAnswer { asker: answer, answer: decided, since });
+            waiting.push(PendingAnswer { caller: answer, answer: decided, since });
         }
         if !groups.is_empty() {
             return self.append(now, groups, waiting);
         }
-        if let Some(last) = self.under_way.back_mut() {
+        if let Some(last) = self.in_flight.back_mut() {
             // These answers depend on entries that are not committed yet.
             last.waiting.extend(waiting);
         } else {
@@ -276,7 +276,7 @@ impl Task {
     ) -> Result<(), &'static str> {
         let payload = Payload::new(self.show, at, &groups);
         let seq = self.leadership.last_seq() + 1;
-        self.under_way.push_back(Batch { seq, groups, waiting, since: Instant::now() });
+        self.in_flight.push_back(Batch { seq, groups, waiting, since: Instant::now() });
         match self.leadership.propose(payload) {
             Some((_, events)) => self.handle_events(events),
             None => {
@@ -292,13 +292,13 @@ impl Task {
             match event {
                 LeadershipEvent::Chosen(_) => {}
                 LeadershipEvent::Committed(upto) => {
-                    while self.under_way.front().is_some_and(|batch| batch.seq <= upto) {
+                    while self.in_flight.front().is_some_and(|batch| batch.seq <= upto) {
                         self.commit_first();
                     }
                 }
                 LeadershipEvent::Over(end) => {
                     tracing::debug!(show = %self.show, ?end, "deposed");
-                    return Err(self.over(end));
+                    return Err(self.handle_end(end));
                 }
             }
         }
@@ -306,7 +306,7 @@ impl Task {
     }
 
     /// Fails all commands under way, and returns why the leadership ended.
-    fn over(&mut self, end: End) -> &'static str {
+    fn handle_end(&mut self, end: End) -> &'static str {
         match end {
             // The entry was not written, and no later entry can be written without it.
             End::HeadMoved => {
@@ -330,7 +330,7 @@ impl Task {
 
     /// Waits until no entry is under way.
     async fn finish_all(&mut self, why: &'static str) -> &'static str {
-        while !self.under_way.is_empty() {
+        while !self.in_flight.is_empty() {
             let events = self.leadership.next().await;
             if let Err(why) = self.handle_events(events) {
                 return why;
@@ -340,7 +340,7 @@ impl Task {
     }
 
     fn fail(&mut self, failure: &HostError) {
-        for batch in self.under_way.drain(..).collect::<Vec<_>>() {
+        for batch in self.in_flight.drain(..).collect::<Vec<_>>() {
             self.answer(batch.waiting, Some(failure.clone()));
         }
     }
@@ -348,7 +348,7 @@ impl Task {
     /// Applies the oldest batch to the committed state, for readers and the projector, then answers its
     /// callers.
     fn commit_first(&mut self) {
-        let Some(Batch { seq, groups, waiting, since }) = self.under_way.pop_front() else { return };
+        let Some(Batch { seq, groups, waiting, since }) = self.in_flight.pop_front() else { return };
         self.leaders.0.deps.metrics.replication.quorum_seconds.observe(since.elapsed().as_secs_f64());
         {
             let mut committed = self.committed.write().expect("never poisoned");
@@ -366,7 +366,7 @@ impl Task {
     /// the opposite answer.
     fn answer(&self, waiting: Vec<PendingAnswer>, failure: Option<HostError>) {
         let (leaders, show, lease) = (self.leaders.clone(), self.show, self.leadership.lease());
-        let is_open = |waiting: &PendingAnswer| waiting.is_no() && !lease.is_proven(waiting.since);
+        let is_open = |waiting: &PendingAnswer| waiting.is_negative() && !lease.is_proven(waiting.since);
         let (open, certain): (Vec<PendingAnswer>, Vec<PendingAnswer>) =
             waiting.into_iter().partition(|waiting| failure.is_none() && is_open(waiting));
         answer(&leaders, show, certain, failure);
@@ -380,7 +380,7 @@ impl Task {
 
 fn answer(leaders: &ShowLeaders, show: ShowId, waiting: Vec<PendingAnswer>, failure: Option<HostError>) {
     let counts = &leaders.0.deps.metrics.commands;
-    for PendingAnswer { asker, answer, .. } in waiting {
+    for PendingAnswer { caller, answer, .. } in waiting {
         let (count, answer) = match (&failure, answer) {
             (Some(failure), _) => (&counts.failed, Err(failure.clone())),
             (None, Ok(answer)) => {
@@ -395,13 +395,13 @@ fn answer(leaders: &ShowLeaders, show: ShowId, waiting: Vec<PendingAnswer>, fail
                 counts.repeated.inc();
                 let leaders = leaders.clone();
                 tokio::spawn(async move {
-                    let _ = asker.send(leaders.done_before(show, seq, index).await);
+                    let _ = caller.send(leaders.replay_result(show, seq, index).await);
                 });
                 continue;
             }
         };
         count.inc();
         // A caller that has gone finds the result under its key.
-        let _ = asker.send(answer);
+        let _ = caller.send(answer);
     }
 }

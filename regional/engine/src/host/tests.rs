@@ -71,8 +71,8 @@ async fn the_next_process_replays_the_first_response_for_a_key() {
     let refused = [8; 16];
     for repeated in [false, true] {
         let (_, answer) = next.leaders.execute(id, reserve_seat(id, "A3", Some(refused))).await.unwrap();
-        let CommandResult::Refused { repeated: told, .. } = answer else { panic!("{answer:?}") };
-        assert_eq!(told, repeated);
+        let CommandResult::Refused { repeated: is_repeated, .. } = answer else { panic!("{answer:?}") };
+        assert_eq!(is_repeated, repeated);
     }
 }
 
@@ -165,7 +165,7 @@ async fn a_corrupt_journal_is_reported_and_not_served() {
 
 /// Puts three entries of one show under way at once. A lock on the show's head in Postgres delays them until
 /// `end` has run. Returns the answer to each caller, and the number of the last committed entry.
-async fn three_under_way(
+async fn three_in_flight(
     engine: &Engine,
     id: ShowId,
     seats: [&str; 3],
@@ -195,9 +195,9 @@ async fn three_under_way(
     assert_eq!(host.read(|show| show.reservations.len()), 0, "uncommitted reservations are not visible");
     end(&watcher).await;
     lock.rollback().await.unwrap();
-    let heard = futures::future::join_all(answers).await.into_iter().map(Result::unwrap).collect();
+    let results = futures::future::join_all(answers).await.into_iter().map(Result::unwrap).collect();
     let committed = engine.leaders.0.deps.journal.committed(id).await.unwrap().unwrap();
-    (heard, committed)
+    (results, committed)
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -205,8 +205,8 @@ async fn pipelined_batches_are_answered_in_order() {
     let (_server, url) = database(false).await;
     let engine = start_engine(&url, 1);
     let id = show(&engine).await;
-    let (heard, committed) = three_under_way(&engine, id, ["A1", "A2", "A2"], async |_| ()).await;
-    let [first, second, third] = heard.as_slice() else { panic!("three answers") };
+    let (results, committed) = three_in_flight(&engine, id, ["A1", "A2", "A2"], async |_| ()).await;
+    let [first, second, third] = results.as_slice() else { panic!("three answers") };
     for done in [first, second] {
         assert!(matches!(done, Ok(CommandResult::Done { repeated: false, .. })));
     }
@@ -224,12 +224,12 @@ async fn batches_in_flight_behind_a_lost_batch_are_resolved_with_it() {
     let kill = "SELECT pg_terminate_backend(pid) FROM pg_stat_activity
                  WHERE datname = current_database() AND wait_event_type = 'Lock'
                    AND query LIKE '%INSERT INTO show_journal%'";
-    let (heard, committed) = three_under_way(&engine, id, ["A1", "A2", "A3"], async |watcher| {
+    let (results, committed) = three_in_flight(&engine, id, ["A1", "A2", "A3"], async |watcher| {
         assert_eq!(watcher.query(kill, &[]).await.unwrap().len(), 1);
     })
     .await;
     // The leader repeats the write until its outcome is known, so callers need not retry.
-    for answer in heard {
+    for answer in results {
         assert!(matches!(answer, Ok(CommandResult::Done { repeated: false, .. })));
     }
     assert_eq!(committed, 4);
@@ -243,7 +243,7 @@ async fn a_full_mailbox_rejects_new_commands_and_still_answers_queued_ones() {
     let id = show(&engine).await;
     let host = engine.leaders.get(id).await.unwrap();
     let mut waiting = Vec::new();
-    let (heard, _) = three_under_way(&engine, id, ["A1", "A2", "A3"], async |_| {
+    let (results, _) = three_in_flight(&engine, id, ["A1", "A2", "A3"], async |_| {
         // Besides those in the mailbox the task holds some commands, and decides none while so many entries
         // are under way.
         let mut full = false;
@@ -265,7 +265,7 @@ async fn a_full_mailbox_rejects_new_commands_and_still_answers_queued_ones() {
         assert_eq!(response.headers()["retry-after"], "1");
     })
     .await;
-    assert!(heard.into_iter().all(|answer| matches!(answer, Ok(CommandResult::Done { .. }))));
+    assert!(results.into_iter().all(|answer| matches!(answer, Ok(CommandResult::Done { .. }))));
     let answers = futures::future::join_all(waiting).await;
     let done = |answer: &_| matches!(answer, Ok(Ok(CommandResult::Done { .. })));
     let refused = |answer: &_| matches!(answer, Ok(Ok(CommandResult::Refused { .. })));

@@ -41,7 +41,7 @@ pub async fn notify_leaders(leaders: ShowLeaders, stop: CancellationToken) {
     loop {
         let began = Instant::now();
         let record = |show| view.show(show).map(|record| (record.epoch, !record.prior.is_empty()));
-        let missed = leaders.0.deps.peers.tell(record);
+        let missed = leaders.0.deps.peers.notify_records(record);
         sleep(LOOK.max(began.elapsed() * PAUSE_FACTOR)).await;
         tokio::select! {
             () = stop.cancelled() => return,
@@ -62,13 +62,13 @@ pub async fn take_over(leaders: ShowLeaders, stop: CancellationToken) {
     let mut takeover = Takeover::new(leaders.clone());
     let (mut look_at, mut pause) = (Some(Instant::now()), LOOK_AHEAD);
     loop {
-        takeover.begin_some();
-        let (retry_at, look_again_at) = (takeover.retry_at(), takeover.look_again_at());
+        takeover.start_attempts();
+        let (retry_at, next_scan_at) = (takeover.retry_at(), takeover.next_scan_at());
         tokio::select! {
             () = stop.cancelled() => return,
             () = at(look_at) => {
                 let began = Instant::now();
-                let looked = takeover.look().await;
+                let looked = takeover.scan().await;
                 pause = LOOK_AHEAD.max(began.elapsed() * PAUSE_FACTOR);
                 look_at = looked.is_err().then(|| Instant::now() + RETRY.max(pause));
                 if let Err(error) = looked {
@@ -76,7 +76,7 @@ pub async fn take_over(leaders: ShowLeaders, stop: CancellationToken) {
                 }
             }
             _ = changes.changed(), if look_at.is_none() => look_at = Some(Instant::now() + pause),
-            () = at(look_again_at), if look_at.is_none() => look_at = Some(Instant::now()),
+            () = at(next_scan_at), if look_at.is_none() => look_at = Some(Instant::now()),
             Some(ended) = takeover.under_way.join_next() => takeover.ended(ended),
             () = at(retry_at) => takeover.retry(),
             () = leaders.region_reachable() => {}
@@ -117,7 +117,7 @@ impl Takeover {
     }
 
     /// Queues the shows that are new to this region.
-    async fn look(&mut self) -> anyhow::Result<()> {
+    async fn scan(&mut self) -> anyhow::Result<()> {
         let deps = &self.leaders.0.deps;
         let before = std::mem::take(&mut self.uncommitted);
         let owned = deps.view.owned_by(&deps.region);
@@ -168,13 +168,13 @@ impl Takeover {
     }
 
     /// Starts attempts to lead the next shows, up to the maximum.
-    fn begin_some(&mut self) {
+    fn start_attempts(&mut self) {
         self.queue.extend(self.leaders.reachable_lagging_shows());
         while self.under_way.len() < AT_ONCE
             && let Some(show) = self.queue.pop_front()
         {
             let leaders = self.leaders.clone();
-            self.under_way.spawn(async move { (show, leaders.lead_quietly(show).await) });
+            self.under_way.spawn(async move { (show, leaders.lead_for_catch_up(show).await) });
         }
         let waits = !self.under_way.is_empty() || !self.again.is_empty();
         self.leaders.0.catching_up.store(waits, Ordering::Relaxed);
@@ -200,7 +200,7 @@ impl Takeover {
     }
 
     /// When an entry has been uncommitted for so long that it has no leader.
-    fn look_again_at(&self) -> Option<Instant> {
+    fn next_scan_at(&self) -> Option<Instant> {
         self.uncommitted.values().map(|(_, since)| *since + COMMITTED_WITHIN).min()
     }
 

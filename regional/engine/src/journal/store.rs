@@ -302,7 +302,7 @@ impl Attempts {
     }
 
     /// Raises the counter to at least `attempt`, which another process has used, so that the next one is higher.
-    pub fn beyond(&self, attempt: u64) {
+    pub fn raise_to(&self, attempt: u64) {
         self.0.fetch_max(attempt, Ordering::Relaxed);
     }
 }

@@ -77,7 +77,7 @@ impl Journal {
     }
 
     /// The shows whose journals lack entries here, compared with their `ends` in another store.
-    pub async fn lacked(&self, ends: &[End]) -> Result<Vec<ShowId>, JournalError> {
+    pub async fn lagging_shows(&self, ends: &[End]) -> Result<Vec<ShowId>, JournalError> {
         let shows: Vec<Uuid> = ends.iter().map(|end| end.show.0).collect();
         let (seqs, committed): (Vec<i64>, Vec<i64>) =
             ends.iter().map(|end| (big(end.seq), big(end.committed))).unzip();
@@ -93,7 +93,7 @@ impl Journal {
 
     /// Shows after `after`, in order, whose replica has not recovered in the present `incarnation` of the store.
     /// Excludes those in `but` and archived ones.
-    pub async fn not_whole(
+    pub async fn unrecovered_shows(
         &self,
         after: ShowId,
         incarnation: u64,

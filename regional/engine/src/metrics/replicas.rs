@@ -106,13 +106,13 @@ impl ReplicaMetrics {
     #[cfg(test)]
     pub fn count_behind(&self, owner: &str) -> Option<i64> {
         use prometheus::core::Collector;
-        let told = self
+        let is_exported = self
             .behind
             .collect()
             .iter()
             .flat_map(|family| family.get_metric().to_vec())
             .any(|metric| metric.get_label().iter().any(|label| label.value() == owner));
-        told.then(|| self.behind.with_label_values(&[owner]).get())
+        is_exported.then(|| self.behind.with_label_values(&[owner]).get())
     }
 
     pub fn transactions(&self, result: &str) {

@@ -25,7 +25,7 @@ impl Commits {
     }
 
     /// Notifies the subscribers of these shows, whose heads were written.
-    pub fn tell(&self, shows: impl Iterator<Item = ShowId>) {
+    pub fn notify(&self, shows: impl Iterator<Item = ShowId>) {
         let all = self.all();
         if all.is_empty() {
             return;

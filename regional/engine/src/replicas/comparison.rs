@@ -54,7 +54,7 @@ impl Comparison {
             }
             let ends: Result<Vec<End>, BadMessage> = page.heads.into_iter().map(End::try_from).collect();
             let ends = ends.map_err(|bad| Status::invalid_argument(bad.to_string()))?;
-            let lacked = self.journal.lacked(&ends).await;
+            let lacked = self.journal.lagging_shows(&ends).await;
             let lacked = lacked.map_err(|error| Status::unavailable(error.to_string()))?;
             lacking += lacked.len();
             let show_ids = lacked.iter().map(|show| Bytes::copy_from_slice(show.0.as_bytes())).collect();

@@ -163,7 +163,7 @@ impl Inner {
             if !is_notified && self.is_notified_of_all(copy.seat_map.show) {
                 continue;
             }
-            match self.read_on(copy).await {
+            match self.apply_new_entries(copy).await {
                 Ok(true) => {}
                 Ok(false) => return "another epoch has begun",
                 Err(why @ JournalError::Corrupt { .. }) => {
@@ -185,7 +185,7 @@ impl Inner {
     }
 
     /// Applies the new committed entries. Returns false if they belong to a later epoch, which needs a new copy.
-    async fn read_on(&self, copy: &Copy) -> Result<bool, JournalError> {
+    async fn apply_new_entries(&self, copy: &Copy) -> Result<bool, JournalError> {
         let (show, after) = (copy.seat_map.show, copy.read(|show| show.seq));
         for entry in self.deps.journal.committed_after(show, after).await? {
             if entry.ballot.epoch != copy.seat_map.epoch {

@@ -143,10 +143,10 @@ impl Peers {
 
     /// Subscribes an attempt to lead `show` to answers and events. Replaces the subscription of the attempt before.
     pub fn route(&self, show: ShowId, epoch: u64, has_prior: bool) -> (Route, mpsc::Receiver<PeerEvent>) {
-        let (inbox, heard) = mpsc::channel(INBOX);
+        let (inbox, events) = mpsc::channel(INBOX);
         let listener = Listener { inbox: inbox.clone(), epoch, has_prior };
         self.routes().insert(show, listener);
-        (Route { peers: self.clone(), show, inbox, lags: HashMap::new() }, heard)
+        (Route { peers: self.clone(), show, inbox, lags: HashMap::new() }, events)
     }
 
     /// Queues a request, or drops it if the region is not connected or the queue is full. Leaders repeat unanswered
@@ -164,7 +164,7 @@ impl Peers {
         }
     }
 
-    /// Starts connecting to a region. If it is connected already, wakes one caller of [`Self::reached_one`].
+    /// Starts connecting to a region. If it is connected already, wakes one caller of [`Self::wait_for_reconnect`].
     pub fn connect(&self, to: &RegionName) {
         if self.lane(to).is_reachable() {
             self.0.reached.notify_one();
@@ -178,7 +178,7 @@ impl Peers {
 
     /// Sends changes of the registry's records to the leaders. `record` returns a show's epoch, and whether a change
     /// of its replicas is in progress. Returns true if an inbox was full, so that the call must be repeated.
-    pub fn tell(&self, record: impl Fn(ShowId) -> Option<(u64, bool)>) -> bool {
+    pub fn notify_records(&self, record: impl Fn(ShowId) -> Option<(u64, bool)>) -> bool {
         let mut missed = false;
         for (show, listener) in self.routes().iter_mut() {
             let Some((epoch, has_prior)) = record(*show) else { continue };
@@ -200,10 +200,10 @@ impl Peers {
     /// Tells all leaders that this process's session has ended, so that they stop. Returns true if an inbox was full,
     /// so that the call must be repeated.
     pub fn session_gone(&self) -> bool {
-        let told = |listener: &Listener| {
+        let is_notified = |listener: &Listener| {
             listener.inbox.is_closed() || listener.inbox.try_send(PeerEvent::SessionGone).is_ok()
         };
-        !self.routes().values().all(told)
+        !self.routes().values().all(is_notified)
     }
 
     fn lane(&self, to: &RegionName) -> Arc<Lane> {
@@ -235,7 +235,7 @@ impl Peers {
     }
 
     /// Waits until a region is connected again. Each such event wakes one caller.
-    pub async fn reached_one(&self) {
+    pub async fn wait_for_reconnect(&self) {
         self.0.reached.notified().await;
     }
 
@@ -289,14 +289,15 @@ impl Drop for Route {
 
 impl Lane {
     /// Keeps the highest position, because answers of several processes may arrive out of order.
-    fn note_store(&self, heard: wire::ReportedPosition) {
+    fn note_store(&self, known_position: wire::ReportedPosition) {
         let mut store = self.store();
         let is_later = |before: &wire::ReportedPosition| {
-            heard.incarnation > before.incarnation
-                || heard.incarnation == before.incarnation && heard.mark.follows(&before.mark)
+            known_position.incarnation > before.incarnation
+                || known_position.incarnation == before.incarnation
+                    && known_position.mark.follows(&before.mark)
         };
         if store.as_ref().is_none_or(is_later) {
-            *store = Some(heard);
+            *store = Some(known_position);
         }
     }
 
@@ -432,7 +433,12 @@ async fn open(peers: &Peers, lane: &Lane, url: &str) -> Result<Opened, Ended> {
         .max_encoding_message_size(MESSAGE_BYTES_MAX);
     let (requests, stream) = mpsc::channel(IN_FLIGHT);
     let session = peers.0.session.no().unwrap_or_default();
-    let hello = wire::Hello { from: peers.0.own.clone(), to: lane.to.clone(), session, heard: *lane.store() };
+    let hello = wire::Hello {
+        from: peers.0.own.clone(),
+        to: lane.to.clone(),
+        session,
+        known_position: *lane.store(),
+    };
     let first = proto::Requests { hello: Some(hello.into()), ..proto::Requests::default() };
     requests.try_send(first).map_err(|_| Ended::Closed)?;
     let mut answers = client.exchange(ReceiverStream::new(stream)).await?.into_inner();

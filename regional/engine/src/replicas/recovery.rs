@@ -108,10 +108,10 @@ struct Driver {
     deps: Arc<Deps>,
     /// Shows whose record and head are being read, and the channel for the result.
     starting: BTreeSet<ShowId>,
-    known: mpsc::Sender<(ShowId, anyhow::Result<Option<Known>>)>,
+    known: mpsc::Sender<(ShowId, anyhow::Result<Option<RecoveryInput>>)>,
     active: HashMap<ShowId, Active>,
     links: HashMap<RegionName, mpsc::Sender<(ShowId, Request)>>,
-    heard: mpsc::Sender<PeerReply>,
+    peer_replies: mpsc::Sender<PeerReply>,
     /// Shows that are being restored in this region's store, and the channel for the outcome.
     restoring: BTreeSet<ShowId>,
     restored: mpsc::Sender<(ShowId, Option<Answer>)>,
@@ -119,7 +119,7 @@ struct Driver {
     alone: BTreeSet<ShowId>,
 }
 
-struct Known {
+struct RecoveryInput {
     incarnation: u64,
     term: Term<Regional>,
     own: Head,
@@ -173,14 +173,15 @@ async fn is_accepted(pool: &Pool, incarnation: u64) -> anyhow::Result<bool> {
 
 /// Recovers replicas until `stop`: those in the queue of the replica store, and those that a search of the store finds.
 pub async fn run(deps: Deps) {
-    let (heard, mut answers) = mpsc::channel(1_024);
+    let (peer_replies, mut answers) = mpsc::channel(1_024);
     let (stop, wanted) = (deps.stop.clone(), deps.store.wanted().clone());
     let (active, links, alone) = (HashMap::new(), HashMap::new(), BTreeSet::new());
     let (restored, mut outcomes) = mpsc::channel(AT_ONCE);
     let restoring = BTreeSet::new();
     let (known, mut begins) = mpsc::channel(AT_ONCE);
     let (deps, starting) = (Arc::new(deps), BTreeSet::new());
-    let mut driver = Driver { deps, starting, known, active, links, heard, restoring, restored, alone };
+    let mut driver =
+        Driver { deps, starting, known, active, links, peer_replies, restoring, restored, alone };
     let mut is_behind = false;
     let (mut repeat, mut sweep) = (tokio::time::interval(REPEAT), tokio::time::interval(SWEEP));
     loop {
@@ -223,7 +224,7 @@ impl Driver {
         let journal = Journal::new(self.deps.pool.clone());
         let (mut after, mut found) = (ShowId(Uuid::nil()), 0);
         while found < PAGE {
-            let shows = journal.not_whole(after, incarnation, &known, PAGE).await?;
+            let shows = journal.unrecovered_shows(after, incarnation, &known, PAGE).await?;
             let Some(last) = shows.last() else { break };
             after = *last;
             for show in shows.into_iter().filter(|show| self.deps.store.standing(*show).member) {
@@ -254,7 +255,7 @@ impl Driver {
         }
     }
 
-    async fn start_known(&mut self, show: ShowId, known: anyhow::Result<Option<Known>>) {
+    async fn start_known(&mut self, show: ShowId, known: anyhow::Result<Option<RecoveryInput>>) {
         self.starting.remove(&show);
         let started = match known {
             Ok(Some(known)) => self.start(show, known).await,
@@ -267,19 +268,19 @@ impl Driver {
         }
     }
 
-    async fn start(&mut self, show: ShowId, known: Known) -> anyhow::Result<()> {
-        let Known { incarnation, term, own } = known;
+    async fn start(&mut self, show: ShowId, known: RecoveryInput) -> anyhow::Result<()> {
+        let RecoveryInput { incarnation, term, own } = known;
         let (epoch, last) = (term.ballot.epoch, own.last.clone());
         match Recovery::start(Strict, term, own) {
             Ok((recovery, effects)) => {
                 tracing::debug!(%show, epoch, "started a recovery");
                 self.active.insert(show, Active::new(recovery));
-                self.carry_out(show, effects).await;
+                self.execute_all(show, effects).await;
             }
             Err(Alone) if is_accepted(&self.deps.pool, incarnation).await? => {
                 let ballot = Ballot { epoch, session: 0, attempt: 0 }.max(last.ballot);
                 let append = Append::nothing(ballot, last);
-                self.carry_out(show, vec![RecoveryEffect::Restore(Restore { append, incarnation })]).await;
+                self.execute_all(show, vec![RecoveryEffect::Restore(Restore { append, incarnation })]).await;
             }
             Err(Alone) => {
                 if self.alone.insert(show) {
@@ -296,7 +297,7 @@ impl Driver {
         if !effects.is_empty() {
             active.progressed();
         }
-        self.carry_out(show, effects).await;
+        self.execute_all(show, effects).await;
     }
 
     async fn repeat(&mut self) {
@@ -313,11 +314,11 @@ impl Driver {
                 continue;
             }
             let effects = active.recovery.nudge();
-            self.carry_out(show, effects).await;
+            self.execute_all(show, effects).await;
         }
     }
 
-    async fn carry_out(&mut self, show: ShowId, effects: Vec<RecoveryEffect<Regional>>) {
+    async fn execute_all(&mut self, show: ShowId, effects: Vec<RecoveryEffect<Regional>>) {
         for effect in effects {
             match effect {
                 RecoveryEffect::Send { to, request } => self.send(&to, show, request),
@@ -329,8 +330,8 @@ impl Driver {
                     self.active.remove(&show);
                     self.restoring.insert(show);
                     tokio::spawn(async move {
-                        let told = store.restore(show, restore).await;
-                        let _ = restored.send((show, told.map(|told| told.reply.answer))).await;
+                        let result = store.restore(show, restore).await;
+                        let _ = restored.send((show, result.map(|result| result.reply.answer))).await;
                     });
                     return;
                 }
@@ -357,11 +358,12 @@ impl Driver {
                 from: self.deps.region.clone(),
                 to: to.clone(),
                 session: self.deps.session.no().unwrap_or(0),
-                heard: None,
+                known_position: None,
             };
             let urls = self.deps.records.processes(to);
-            let (tls, heard, stop) = (self.deps.tls.clone(), self.heard.clone(), self.deps.stop.clone());
-            tokio::spawn(keep(urls, tls, hello, waiting, heard, stop));
+            let (tls, peer_replies, stop) =
+                (self.deps.tls.clone(), self.peer_replies.clone(), self.deps.stop.clone());
+            tokio::spawn(keep(urls, tls, hello, waiting, peer_replies, stop));
             sender
         });
         let _ = link.try_send((show, request));
@@ -374,13 +376,15 @@ async fn keep(
     tls: Tls,
     hello: Hello,
     mut waiting: mpsc::Receiver<(ShowId, Request)>,
-    heard: mpsc::Sender<PeerReply>,
+    peer_replies: mpsc::Sender<PeerReply>,
     stop: CancellationToken,
 ) {
     for url in urls {
         let opened = link::open(&tls, &url, hello.clone()).await;
         let exchanged = match opened {
-            Ok((sending, receiving)) => exchange(sending, receiving, &mut waiting, &heard, &stop).await,
+            Ok((sending, receiving)) => {
+                exchange(sending, receiving, &mut waiting, &peer_replies, &stop).await
+            }
             Err(error) => Err(error),
         };
         match exchanged {
@@ -391,7 +395,7 @@ async fn keep(
 }
 
 /// Reads the data that a recovery starts with. `None`: there is nothing to recover.
-async fn read_known(deps: &Deps, show: ShowId) -> anyhow::Result<Option<Known>> {
+async fn read_known(deps: &Deps, show: ShowId) -> anyhow::Result<Option<RecoveryInput>> {
     let incarnation = deps.records.incarnation();
     let Some(term) = deps.records.term(show).await? else { return Ok(None) };
     let mut own = deps.store.head(show).await?.unwrap_or_else(|| Head::empty(0));
@@ -400,14 +404,14 @@ async fn read_known(deps: &Deps, show: ShowId) -> anyhow::Result<Option<Known>> 
         own.committed = 0;
     }
     let is_whole = own.incarnation >= incarnation || own.promised == Ballot::ARCHIVED;
-    Ok((!is_whole).then_some(Known { incarnation, term, own }))
+    Ok((!is_whole).then_some(RecoveryInput { incarnation, term, own }))
 }
 
 async fn exchange(
     sending: Sending,
     mut receiving: link::Receiving,
     waiting: &mut mpsc::Receiver<(ShowId, Request)>,
-    heard: &mpsc::Sender<PeerReply>,
+    peer_replies: &mpsc::Sender<PeerReply>,
     stop: &CancellationToken,
 ) -> anyhow::Result<()> {
     let mut requests = Vec::new();
@@ -422,7 +426,7 @@ async fn exchange(
             }
             answers = receiving.next() => {
                 for (show, reply) in answers? {
-                    heard.send((receiving.from.clone(), show, reply)).await?;
+                    peer_replies.send((receiving.from.clone(), show, reply)).await?;
                 }
             }
         }

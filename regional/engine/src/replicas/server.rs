@@ -109,15 +109,15 @@ impl Replication for Service {
         let address = address(&request).map_or_else(String::new, |address| address.to_string());
         let caller = self.deps.tls.caller(&request);
         let mut incoming = request.into_inner();
-        let first = self.first_of(&mut incoming, &address).await?;
-        let hello = self.greeted(first.hello, first.requests.is_empty(), &caller, &address)?;
-        self.remembered(hello.heard).await?;
+        let first = self.first_message(&mut incoming, &address).await?;
+        let hello = self.check_hello(first.hello, first.requests.is_empty(), &caller, &address)?;
+        self.check_known_position(hello.known_position).await?;
         let (answers, stream) = mpsc::channel(UNREAD);
         let own = Hello {
             from: self.deps.region.clone(),
             to: hello.from.clone(),
             session: self.deps.session.no().unwrap_or(0),
-            heard: None,
+            known_position: None,
         };
         let first = proto::Answers { hello: Some(own.into()), store: self.store_mark(None), answers: vec![] };
         let _ = answers.try_send(Ok(first));
@@ -134,8 +134,8 @@ impl Replication for Service {
         let address = address(&request).map_or_else(String::new, |address| address.to_string());
         let caller = self.deps.tls.caller(&request);
         let mut heads = request.into_inner();
-        let first = self.first_of(&mut heads, &address).await?;
-        let hello = self.greeted(first.hello, first.heads.is_empty(), &caller, &address)?;
+        let first = self.first_message(&mut heads, &address).await?;
+        let hello = self.check_hello(first.hello, first.heads.is_empty(), &caller, &address)?;
         let comparison = Comparison {
             by: hello.from,
             journal: Journal::new(self.deps.pool.clone()),
@@ -150,7 +150,7 @@ impl Replication for Service {
 
 impl Service {
     /// Waits for the first message of a stream.
-    async fn first_of<T>(&self, incoming: &mut Streaming<T>, address: &str) -> Result<T, Status> {
+    async fn first_message<T>(&self, incoming: &mut Streaming<T>, address: &str) -> Result<T, Status> {
         match tokio::time::timeout(HELLO_DEADLINE, incoming.message()).await {
             Ok(Ok(Some(message))) => Ok(message),
             Ok(Ok(None)) => Err(self.refuse(address, "hello", "the stream ended before its hello")),
@@ -160,7 +160,7 @@ impl Service {
     }
 
     /// Checks the hello and the sender's certificate. `alone`: the message contains nothing except the hello.
-    fn greeted(
+    fn check_hello(
         &self,
         hello: Option<proto::Hello>,
         alone: bool,
@@ -195,11 +195,13 @@ impl Service {
 
     /// Checks the store against the position that a peer remembers (R5): a higher one proves that the store went back
     /// in time.
-    async fn remembered(&self, heard: Option<ReportedPosition>) -> Result<(), Status> {
-        let Some(heard) = heard.filter(|heard| heard.incarnation == (self.deps.incarnation)()) else {
+    async fn check_known_position(&self, known_position: Option<ReportedPosition>) -> Result<(), Status> {
+        let Some(known_position) =
+            known_position.filter(|known_position| known_position.incarnation == (self.deps.incarnation)())
+        else {
             return Ok(());
         };
-        let checked = self.deps.store.guard().check(&self.deps.pool, Some(heard.mark)).await;
+        let checked = self.deps.store.guard().check(&self.deps.pool, Some(known_position.mark)).await;
         checked.map_err(|error| Status::unavailable(format!("{error:#}")))
     }
 

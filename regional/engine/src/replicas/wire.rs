@@ -42,7 +42,7 @@ pub struct Hello {
     pub to: RegionName,
     pub session: u64,
     /// The highest position of the receiver's store that the sender knows.
-    pub heard: Option<ReportedPosition>,
+    pub known_position: Option<ReportedPosition>,
 }
 
 /// A request for one show. An unreadable request still has the show and the ballot, which the answer needs.
@@ -115,15 +115,15 @@ impl TryFrom<proto::Hello> for Hello {
             from: region(&hello.from)?,
             to: region(&hello.to)?,
             session: number(hello.session)?,
-            heard: hello.heard.map(Into::into),
+            known_position: hello.known_position.map(Into::into),
         })
     }
 }
 
 impl From<Hello> for proto::Hello {
-    fn from(Hello { from, to, session, heard }: Hello) -> Self {
+    fn from(Hello { from, to, session, known_position }: Hello) -> Self {
         let [from, to] = [from, to].map(|region| region.to_string());
-        Self { version: VERSION, from, to, session, heard: heard.map(Into::into) }
+        Self { version: VERSION, from, to, session, known_position: known_position.map(Into::into) }
     }
 }
 

@@ -37,7 +37,7 @@ fn turn(seat_map: &Arc<LiveSeatMap>, seq: u64, seats: &[u32], status: SeatStatus
 }
 
 /// The same map, made by serde: slow, but obviously correct.
-fn obvious(show: &Show, seat_map: &LiveSeatMap, seats: &[SeatStatus]) -> Value {
+fn serde_map(show: &Show, seat_map: &LiveSeatMap, seats: &[SeatStatus]) -> Value {
     let plan = &show.plan;
     let seats = plan.places().zip(seats).map(|(place, status)| SeatView {
         seat: place.name,
@@ -95,7 +95,7 @@ async fn the_rendered_map_equals_the_output_of_serde() {
         seats[seat] = status;
         turn(&seat_map, seq, &[seat as u32], status);
         let full = body(get(&seat_map, Form::Full, ContentCoding::Identity, None).await);
-        assert_eq!(full, obvious(&show, &seat_map, &seats));
+        assert_eq!(full, serde_map(&show, &seat_map, &seats));
         let compact = body(get(&seat_map, Form::Compact, ContentCoding::Identity, None).await);
         let letters: String = seats.iter().map(|s| letter(*s)).collect();
         assert_eq!((&compact["statuses"], &compact["seq"]), (&json!(letters), &full["seq"]));
@@ -170,7 +170,7 @@ fn gzip_is_sent_only_to_clients_that_accept_it() {
 }
 
 /// The next event of a watcher's stream: its name, id, and data.
-async fn heard(stream: &mut BodyDataStream<EventStream>) -> Option<(String, u64, Value)> {
+async fn next_event(stream: &mut BodyDataStream<EventStream>) -> Option<(String, u64, Value)> {
     let next = tokio::time::timeout(crate::testing::PATIENCE, stream.next()).await.expect("an event");
     let text = String::from_utf8(next?.unwrap().to_vec()).unwrap();
     let field = |name: &str| {
@@ -191,7 +191,7 @@ async fn every_watcher_reaches_the_final_state_under_rapid_changes() {
     let seat_map = live_of(&show);
     let mut watchers: Vec<_> = (0..50).map(|_| listen(&seat_map, None)).collect();
     for watcher in &mut watchers {
-        assert_eq!(heard(watcher).await.unwrap().0, "snapshot");
+        assert_eq!(next_event(watcher).await.unwrap().0, "snapshot");
     }
     let last = 2_000;
     let writer = {
@@ -210,7 +210,7 @@ async fn every_watcher_reaches_the_final_state_under_rapid_changes() {
     for watcher in &mut watchers {
         let (mut at, mut seats) = (1, std::collections::BTreeMap::new());
         while at < last {
-            let (kind, seq, data) = heard(watcher).await.unwrap();
+            let (kind, seq, data) = next_event(watcher).await.unwrap();
             assert!(kind == "change" && seq > at, "{kind} {seq} after {at}");
             (at, frames) = (seq, frames + 1);
             for seat in data["seats"].as_array().unwrap() {
@@ -237,21 +237,25 @@ async fn a_reconnecting_watcher_receives_each_missed_change_once() {
         turn(&seat_map, seq, &[seq as u32], SeatStatus::Held);
     }
     // In the middle: the two changes after; at the end: only new changes; before the beginning: the full map.
-    let (kind, seq, data) = heard(&mut listen(&seat_map, Some(3))).await.unwrap();
+    let (kind, seq, data) = next_event(&mut listen(&seat_map, Some(3))).await.unwrap();
     assert_eq!((kind.as_str(), seq), ("change", 5));
     assert_eq!(data["seats"], json!([{"seat": "B1", "status": "held"}, {"seat": "B2", "status": "held"}]));
     let mut current = listen(&seat_map, Some(5));
     turn(&seat_map, 6, &[0], SeatStatus::Sold);
-    let (kind, seq, data) = heard(&mut current).await.unwrap();
+    let (kind, seq, data) = next_event(&mut current).await.unwrap();
     assert_eq!(
         (kind.as_str(), seq, &data["seats"]),
         ("change", 6, &json!([{"seat": "A1", "status": "sold"}]))
     );
     for unknown in [None, Some(99)] {
-        assert_eq!(heard(&mut listen(&seat_map, unknown)).await.unwrap().0, "snapshot");
+        assert_eq!(next_event(&mut listen(&seat_map, unknown)).await.unwrap().0, "snapshot");
     }
     let later = LiveSeatMap::new(4, 5, &show, Arc::default(), metrics());
-    assert_eq!(heard(&mut listen(&later, Some(2))).await.unwrap().0, "snapshot", "unknown to a new leader");
+    assert_eq!(
+        next_event(&mut listen(&later, Some(2))).await.unwrap().0,
+        "snapshot",
+        "unknown to a new leader"
+    );
 }
 
 #[tokio::test]
@@ -259,16 +263,16 @@ async fn slow_watchers_are_disconnected_and_the_end_is_announced() {
     let show = show_of(facts());
     let seat_map = live_of(&show);
     let (mut slow, mut quick) = (listen(&seat_map, None), listen(&seat_map, None));
-    assert_eq!(heard(&mut quick).await.unwrap().0, "snapshot");
+    assert_eq!(next_event(&mut quick).await.unwrap().0, "snapshot");
     for seq in 2..(3 + KEPT as u64) {
         turn(&seat_map, seq, &[0], if seq % 2 == 0 { SeatStatus::Held } else { SeatStatus::Free });
-        assert_eq!(heard(&mut quick).await.unwrap().1, seq, "a slow watcher delays no other");
+        assert_eq!(next_event(&mut quick).await.unwrap().1, seq, "a slow watcher delays no other");
     }
-    assert_eq!(heard(&mut slow).await.unwrap().0, "snapshot");
-    assert!(heard(&mut slow).await.is_none());
+    assert_eq!(next_event(&mut slow).await.unwrap().0, "snapshot");
+    assert!(next_event(&mut slow).await.is_none());
     assert_eq!(seat_map.metrics.watchers_dropped.get(), 1);
     seat_map.end();
-    assert!(heard(&mut quick).await.is_none());
+    assert!(next_event(&mut quick).await.is_none());
     assert!(seat_map.watch(None, false).is_none());
 }
 
@@ -277,7 +281,7 @@ async fn a_price_change_replaces_the_map_and_resets_watchers() {
     let mut show = show_of(facts());
     let seat_map = live_of(&show);
     let mut watcher = listen(&seat_map, None);
-    assert_eq!(heard(&mut watcher).await.unwrap().0, "snapshot");
+    assert_eq!(next_event(&mut watcher).await.unwrap().0, "snapshot");
     let tags = async || {
         let full = header(&get(&seat_map, Form::Full, ContentCoding::Identity, None).await, "etag");
         [full, header(&get(&seat_map, Form::Layout, ContentCoding::Identity, None).await, "etag")]
@@ -294,16 +298,16 @@ async fn a_price_change_replaces_the_map_and_resets_watchers() {
     show.apply(2, &[group]).unwrap();
     seat_map.publish(&show);
     let full = body(get(&seat_map, Form::Full, ContentCoding::Identity, None).await);
-    assert_eq!(full, obvious(&show, &seat_map, &seat_map.statuses()));
+    assert_eq!(full, serde_map(&show, &seat_map, &seat_map.statuses()));
     assert_eq!((&full["seats"][2]["status"], &full["seq"]), (&json!("blocked"), &json!(2)));
     let after = tags().await;
     assert!(before.iter().zip(&after).all(|(before, after)| before != after), "{before:?} {after:?}");
     let compact = body(get(&seat_map, Form::Compact, ContentCoding::Identity, None).await);
     assert_eq!(compact["layout"], after[1].trim_matches('"'), "the map names the new layout");
 
-    assert!(heard(&mut watcher).await.is_none(), "events contain no prices");
+    assert!(next_event(&mut watcher).await.is_none(), "events contain no prices");
     let mut watcher = listen(&seat_map, Some(1));
-    assert_eq!(heard(&mut watcher).await.unwrap().0, "snapshot");
+    assert_eq!(next_event(&mut watcher).await.unwrap().0, "snapshot");
     turn(&seat_map, 3, &[0], SeatStatus::Sold);
-    assert_eq!(heard(&mut watcher).await.unwrap().1, 3);
+    assert_eq!(next_event(&mut watcher).await.unwrap().1, 3);
 }

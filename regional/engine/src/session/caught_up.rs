@@ -24,7 +24,7 @@ struct Comparisons {
 
 impl Comparisons {
     /// Discards all results, because this region was down or may have been.
-    fn doubt(&mut self) {
+    fn invalidate(&mut self) {
         self.doubts += 1;
         self.lacking.clear();
     }
@@ -33,7 +33,7 @@ impl Comparisons {
     /// repeat their comparisons while this one is down.
     fn is_down(&mut self, is_down: bool) {
         if is_down && !self.was_down {
-            self.doubt();
+            self.invalidate();
         }
         self.was_down = is_down;
     }
@@ -47,7 +47,7 @@ impl Comparisons {
     }
 
     /// Whether each of `others` has compared its journals and found no missing entries.
-    fn is_nothing_lacking(&self, mut others: impl Iterator<Item = RegionName>) -> bool {
+    fn is_complete(&self, mut others: impl Iterator<Item = RegionName>) -> bool {
         others.all(|other| self.lacking.get(&other) == Some(&0))
     }
 }
@@ -91,8 +91,8 @@ impl CaughtUp {
     }
 
     /// Discards all results, after the registry has received no heartbeat of this process for long.
-    pub fn doubt(&self) {
-        self.comparisons().doubt();
+    pub fn invalidate(&self) {
+        self.comparisons().invalidate();
     }
 
     /// Begins a comparison. The returned number goes to [`Self::compared`] at its end.
@@ -110,7 +110,7 @@ impl CaughtUp {
             regions.map(|region| region.name).filter(|name| name != own).collect::<Vec<_>>()
         });
         let others = others.unwrap_or_default();
-        self.0.is_whole.load(Ordering::Relaxed) && self.comparisons().is_nothing_lacking(others.into_iter())
+        self.0.is_whole.load(Ordering::Relaxed) && self.comparisons().is_complete(others.into_iter())
     }
 
     fn comparisons(&self) -> MutexGuard<'_, Comparisons> {
@@ -128,7 +128,7 @@ mod tests {
         let [eu, us] = ["eu", "us"].map(region);
         let mut comparisons = Comparisons::default();
         let has = |comparisons: &Comparisons, others: &[&RegionName]| {
-            comparisons.is_nothing_lacking(others.iter().map(|other| (*other).clone()))
+            comparisons.is_complete(others.iter().map(|other| (*other).clone()))
         };
         assert!(has(&comparisons, &[]) && !has(&comparisons, &[&eu]), "eu has not compared yet");
         comparisons.compared(&eu, 0, 0);
@@ -149,7 +149,7 @@ mod tests {
         assert!(has(&comparisons, &[&us]), "the registry repeats the state; it is still one outage");
         comparisons.is_down(false);
         assert!(has(&comparisons, &[&us]));
-        comparisons.doubt();
+        comparisons.invalidate();
         assert!(!has(&comparisons, &[&us]));
     }
 

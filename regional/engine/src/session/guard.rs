@@ -120,27 +120,27 @@ impl Guard {
             self.0.lost.send_replace(Some(lost));
             return Err(lost);
         }
-        self.saw(now);
+        self.record_position(now);
         Ok(())
     }
 
     /// Records a position that was read on a checked connection. Positions read concurrently may arrive in any order,
     /// so a lower one proves nothing here.
-    pub fn saw(&self, now: StoreMark) {
+    pub fn record_position(&self, now: StoreMark) {
         let mut highest = self.highest();
         if highest.is_none_or(|before| now.follows(&before)) {
             *highest = Some(now);
         }
     }
 
-    /// Reads the store's position and compares it with the highest known one and with `heard`, which another process
+    /// Reads the store's position and compares it with the highest known one and with `reported`, which another process
     /// reported.
-    pub async fn check(&self, pool: &Pool, heard: Option<StoreMark>) -> anyhow::Result<()> {
+    pub async fn check(&self, pool: &Pool, reported: Option<StoreMark>) -> anyhow::Result<()> {
         let before = self.mark();
         let client = tokio::time::timeout(DEADLINE, pool.get()).await??;
         let now = tokio::time::timeout(DEADLINE, read(&client)).await??;
         self.compare(before, now)?;
-        Ok(self.compare(heard, now)?)
+        Ok(self.compare(reported, now)?)
     }
 
     /// The highest known position of the store.
@@ -175,7 +175,7 @@ impl Guard {
         self.0.incarnation.load(Ordering::Relaxed)
     }
 
-    pub fn is_of(&self, incarnation: u64) {
+    pub fn set_incarnation(&self, incarnation: u64) {
         self.0.incarnation.fetch_max(incarnation, Ordering::Relaxed);
     }
 

@@ -126,36 +126,36 @@ impl Keeper {
         let mut tick = interval(BEAT_EVERY);
         tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
         let timeout = AdaptiveTimeout::new(BEAT_DEADLINE, BEAT_DEADLINE_MAX);
-        let (mut told, mut is_heard) = (0, true);
+        let (mut reported_writes, mut is_acknowledged) = (0, true);
         loop {
             tick.tick().await;
             let now = written.load(Ordering::Relaxed);
-            let beat = HeartbeatReport { healthy: now > told, caught_up: self.caught_up.get() };
+            let beat = HeartbeatReport { healthy: now > reported_writes, caught_up: self.caught_up.get() };
             let (no, store) = (*session.borrow(), self.guard.mark().map(Into::into));
             let (limit, sent) = (timeout.current(), Instant::now());
             match self.registry.send_heartbeat(no, &self.announced.region, beat, store, limit).await {
                 Ok(beaten) => {
-                    (told, is_heard) = (now, true);
+                    (reported_writes, is_acknowledged) = (now, true);
                     timeout.record_response(sent.elapsed());
                     self.caught_up.record_state(beaten.state);
                     // Other processes of the region may have reported a higher position of the store.
                     if let Some(mark) =
                         beaten.highest.filter(|_| beaten.incarnation == self.guard.incarnation())
                     {
-                        self.guard.saw(mark.into());
+                        self.guard.record_position(mark.into());
                     }
                 }
                 Err(HeartbeatError::NotDelivered(why)) => {
                     timeout.record_timeout(limit);
                     // Logs the first failure only: the heartbeat is retried ten times a second.
-                    if std::mem::replace(&mut is_heard, false) {
+                    if std::mem::replace(&mut is_acknowledged, false) {
                         tracing::warn!(why, "the registry receives no heartbeats from this process");
                     }
                     tick.reset_after(BEAT_AGAIN);
                 }
                 Err(HeartbeatError::Ended) => {
                     tracing::warn!(session = no, "the registry has ended this process's session");
-                    self.caught_up.doubt();
+                    self.caught_up.invalidate();
                     session.send_replace(NONE);
                     session.send_replace(self.reopen().await);
                 }
@@ -213,7 +213,7 @@ impl Writer {
         let statement = client.prepare_cached(upsert).await?;
         client.execute(&statement, &[&self.process]).await?;
         // The next heartbeat reports the store's position to the registry (R5).
-        self.guard.saw(guard::read(&client).await?);
+        self.guard.record_position(guard::read(&client).await?);
         Ok(())
     }
 }

@@ -78,7 +78,7 @@ impl<K: Kind> Choosing<K> {
                     Fetched::All { prev, entries } => {
                         let (chosen, committed) = (fetching.chosen.clone(), fetching.after);
                         let append = Append { ballot: term.ballot, prev, entries, committed, sent: 0 };
-                        let effect = give(term, &append);
+                        let effect = append_locally(term, &append);
                         *self = Self::Copying { append, chosen, committed };
                         Outcome::Going(vec![effect])
                     }
@@ -104,7 +104,7 @@ impl<K: Kind> Choosing<K> {
                 vec![Effect::Send { to: region.clone(), request }]
             }
             Self::Fetching(fetching) if *region == fetching.from => vec![fetching.ask(term.ballot)],
-            Self::Copying { append, .. } if *region == term.own => vec![give(term, append)],
+            Self::Copying { append, .. } if *region == term.own => vec![append_locally(term, append)],
             _ => Vec::new(),
         }
     }
@@ -150,7 +150,7 @@ pub(crate) fn greatest<'a, K: Kind>(
     })
 }
 
-fn give<K: Kind>(term: &Term<K>, append: &Append<K>) -> Effect<K> {
+fn append_locally<K: Kind>(term: &Term<K>, append: &Append<K>) -> Effect<K> {
     Effect::Send { to: term.own.clone(), request: Request::Append(append.clone()) }
 }
 

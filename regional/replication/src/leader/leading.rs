@@ -16,7 +16,7 @@ const HEARTBEAT_MS: u64 = 100;
 const REPEAT_MS: u64 = 500;
 /// The pause before the leader repeats a committed mark that was not acknowledged. It is long because no
 /// request waits for it, and a store that is slow to reply is already overloaded.
-const TOLD_AGAIN_MS: u64 = 2_000;
+const RESEND_COMMIT_MS: u64 = 2_000;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) struct Leading<K: Kind> {
@@ -192,8 +192,8 @@ impl<K: Kind> Leading<K> {
                 // The result of the local store's transaction arrives without a repetition.
                 true if own => return None,
                 true => REPEAT_MS,
-                false if progress.told < known => HEARTBEAT_MS,
-                false if progress.knows < known => TOLD_AGAIN_MS,
+                false if progress.commit_sent < known => HEARTBEAT_MS,
+                false if progress.commit_acknowledged < known => RESEND_COMMIT_MS,
                 false => return None,
             };
             (own || reachable(region)).then_some(progress.last_sent + wait)
@@ -214,7 +214,7 @@ impl<K: Kind> Leading<K> {
         let is_due = |progress: &Progress| {
             let since = now.saturating_sub(progress.last_sent);
             let unanswered = progress.matched < last;
-            since >= REPEAT_MS || (since >= HEARTBEAT_MS && !unanswered && progress.told < known)
+            since >= REPEAT_MS || (since >= HEARTBEAT_MS && !unanswered && progress.commit_sent < known)
         };
         let due: Vec<K::Region> =
             self.progress.iter().filter(|(_, p)| is_due(p)).map(|(r, _)| r.clone()).collect();
@@ -237,12 +237,13 @@ impl<K: Kind> Leading<K> {
         let Some(entry) = self.window.back().cloned() else { return };
         let Some(prev) = self.mark(entry.seq - 1) else { return };
         let (seq, now) = (entry.seq, self.now);
-        let told = self.committed_with(term, &term.own, seq);
-        let append = Append { ballot: term.ballot, prev, entries: vec![entry], committed: told, sent: now };
+        let commit_sent = self.committed_with(term, &term.own, seq);
+        let append =
+            Append { ballot: term.ballot, prev, entries: vec![entry], committed: commit_sent, sent: now };
         effects.push(Effect::Send { to: term.own.clone(), request: Request::Extend(append) });
         if let Some(progress) = self.progress.get_mut(&term.own) {
             progress.next = seq + 1;
-            progress.tell(told, now);
+            progress.record_sent(commit_sent, now);
             if !rules.holds(Rule::OwnResult) {
                 progress.appended(seq);
             }
@@ -279,7 +280,7 @@ impl<K: Kind> Leading<K> {
             return;
         };
         progress.next = after + entries.len() as u64 + 1;
-        progress.tell(committed, now);
+        progress.record_sent(committed, now);
         let append = Append { ballot: term.ballot, prev, entries, committed, sent: now };
         effects.push(Effect::Send { to: region.clone(), request: Request::Append(append) });
     }
@@ -300,7 +301,7 @@ impl<K: Kind> Leading<K> {
             progress.state = Sending::Probing;
             progress.next += entries.len() as u64;
             let sent = progress.last_sent;
-            progress.tell(committed, sent);
+            progress.record_sent(committed, sent);
             let append = Append {
                 ballot: term.ballot,
                 prev: before.clone(),

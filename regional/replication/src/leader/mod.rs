@@ -114,7 +114,7 @@ impl<K: Kind> Leader<K> {
     pub fn start(rules: K::Rules, limits: Limits, term: Term<K>) -> (Self, Vec<Effect<K>>) {
         let phase = Phase::Choosing(Choosing::default());
         let mut leader = Self { rules, limits, term, phase };
-        let effects = leader.nudge_all();
+        let effects = leader.resend_all();
         (leader, effects)
     }
 
@@ -245,7 +245,7 @@ impl<K: Kind> Leader<K> {
     }
 
     /// Repeats all unacknowledged messages to all regions.
-    pub fn nudge_all(&mut self) -> Vec<Effect<K>> {
+    pub fn resend_all(&mut self) -> Vec<Effect<K>> {
         let all: BTreeSet<K::Region> = self.term.replicas.union(&self.term.prior).cloned().collect();
         all.iter().flat_map(|region| self.nudge(region)).collect()
     }
@@ -276,7 +276,7 @@ impl<K: Kind> Leader<K> {
 
     /// The latest time for which a majority of the replicas has replied to a message sent at that time or
     /// later. Until then no later leader existed.
-    pub fn heard_since(&self) -> Option<u64> {
+    pub fn lease_start(&self) -> Option<u64> {
         match &self.phase {
             Phase::Leading(leading) => leading.lease.since(&self.term.replicas),
             _ => None,

@@ -41,9 +41,9 @@ fn random_commands_are_decided_as_the_slow_model_decides() {
     let began = Instant::now();
     let counts = std::cell::RefCell::new([0_u64; 3]);
     let result = runner.run(&stories(STEPS), |(facts, steps)| {
-        let told = tell(&facts, &steps).map_err(TestCaseError::fail)?;
+        let case_counts = run_case(&facts, &steps).map_err(TestCaseError::fail)?;
         let mut counts = counts.borrow_mut();
-        for (sum, more) in counts.iter_mut().zip(told) {
+        for (sum, more) in counts.iter_mut().zip(case_counts) {
             *sum += more;
         }
         Ok(())
@@ -66,7 +66,7 @@ fn random_commands_are_decided_as_the_slow_model_decides() {
 }
 
 /// Runs a story on both. Returns how many commands had an effect, were refused, and changed nothing.
-fn tell(facts: &story::Facts, steps: &[Step]) -> Result<[u64; 3], String> {
+fn run_case(facts: &story::Facts, steps: &[Step]) -> Result<[u64; 3], String> {
     let created = facts.created();
     let mut stage = Stage::of(created.clone());
     let mut slow = Slow::new(&created);

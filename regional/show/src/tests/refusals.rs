@@ -84,8 +84,8 @@ fn story() -> Vec<Refusal> {
         refused(stage.tell(Command::Refund(NewRefund { id, payment, amount, reason: "x".into() })))
     };
     no(back(&mut stage, payment, Some(9_999)));
-    let nobody = ReservationId::new(show, stage.now, 1);
-    no(stage.cancel(nobody, None, false));
+    let unknown_id = ReservationId::new(show, stage.now, 1);
+    no(stage.cancel(unknown_id, None, false));
     let nothing = PaymentId::new(show, stage.now, 1);
     no(back(&mut stage, nothing, None));
 
@@ -178,11 +178,15 @@ fn every_refusal_is_reached() {
 #[test]
 fn every_refusal_has_a_code_that_is_explained() {
     for refusal in story() {
-        let told = format!("{refusal:?}");
+        let description = format!("{refusal:?}");
         let problem = Problem::from(refusal);
-        assert!(problem.status.is_client_error(), "{told}");
+        assert!(problem.status.is_client_error(), "{description}");
         // Missing resources and invalid requests use the general error codes.
         let general = ["not-found", "invalid-request", "forbidden"].contains(&problem.code);
-        assert!(general || PAGE.contains(&format!("`{}`", problem.code)), "{told}: `{}`", problem.code);
+        assert!(
+            general || PAGE.contains(&format!("`{}`", problem.code)),
+            "{description}: `{}`",
+            problem.code
+        );
     }
 }

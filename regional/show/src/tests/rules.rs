@@ -585,8 +585,8 @@ fn a_best_seat_request_is_refused_only_if_too_few_seats_are_free() {
             let count = 1 + (turn * 7 + turn / 5) % 9;
             match stage.wish(Wanted::best(count)) {
                 Ok(id) => held.push(id),
-                Err(Refusal::NotEnoughSeats { free: told }) => {
-                    assert!(told == free && free < count, "turn {turn}: {count} of {free}");
+                Err(Refusal::NotEnoughSeats { free: reported_free }) => {
+                    assert!(reported_free == free && free < count, "turn {turn}: {count} of {free}");
                     // Cancel some reservations in different places.
                     for _ in 0..8 {
                         let back = held.swap_remove(turn * 31 % held.len());

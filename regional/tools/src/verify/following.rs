@@ -29,7 +29,7 @@ async fn commit(region: &TestRegion, show: ShowId, committed: i64) {
     assert_eq!(client.execute(update, &[&show.0, &committed]).await.unwrap(), 1);
 }
 
-async fn comes_to(region: &TestRegion, show: ShowId, seq: i64) {
+async fn wait_for_position(region: &TestRegion, show: ShowId, seq: i64) {
     let deadline = Instant::now() + PATIENCE;
     while projected(region, show).await != seq {
         assert!(Instant::now() < deadline, "the read models are not at {seq}");
@@ -64,7 +64,7 @@ async fn uncommitted_entries_are_never_projected() {
     for _ in 0..3 {
         region.app.projection_queue.add(show);
     }
-    comes_to(&region, show, 2).await;
+    wait_for_position(&region, show, 2).await;
     fits(&region).await;
     let tickets = "SELECT count(*) FROM tickets WHERE show_id = $1";
     assert_eq!(number(&region, tickets, show).await, 0, "the tickets come with the third entry and later");
@@ -72,12 +72,12 @@ async fn uncommitted_entries_are_never_projected() {
     for committed in [3, 4, last - 1] {
         commit(&region, show, committed).await;
         region.app.projection_queue.add(show);
-        comes_to(&region, show, committed).await;
+        wait_for_position(&region, show, committed).await;
         fits(&region).await;
     }
     // Without a notification, the sweep finds the entries.
     commit(&region, show, last).await;
-    comes_to(&region, show, last).await;
+    wait_for_position(&region, show, last).await;
     fits(&region).await;
     stop.cancel();
 }
@@ -94,7 +94,7 @@ async fn a_returning_follower_catches_up_from_its_position() {
     }
     let (stop, task) = run(&region);
     for show in &shows {
-        comes_to(&region, *show, 4).await;
+        wait_for_position(&region, *show, 4).await;
     }
     // The projector stops, some of the journals continue, and another process takes over with nothing but the
     // store.
@@ -105,7 +105,7 @@ async fn a_returning_follower_catches_up_from_its_position() {
     }
     let (stop, _task) = run(&region);
     for (at, show) in shows.iter().enumerate() {
-        comes_to(&region, *show, if at < 5 { 4 } else { last }).await;
+        wait_for_position(&region, *show, if at < 5 { 4 } else { last }).await;
     }
     fits(&region).await;
     stop.cancel();

@@ -96,7 +96,7 @@ pub async fn verify(stores: &[Store], read: impl Fn(&[Breach])) -> anyhow::Resul
     for store in stores {
         let breaches = orphans(store).await?;
         read(&breaches);
-        report.blame(breaches);
+        report.add_breaches(breaches);
     }
     report.breaches.sort_by(|a, b| (&a.region, a.show, a.seq).cmp(&(&b.region, b.show, b.seq)));
     Ok(report)
@@ -112,14 +112,14 @@ pub async fn one_show(store: &Store, show: ShowId) -> anyhow::Result<Option<(Vec
 
 /// One show in all stores that have it.
 #[derive(Default)]
-struct OfShow {
+struct ShowReport {
     checked: Vec<(String, Checked)>,
     compared: bool,
     differing: Vec<Breach>,
 }
 
 impl Report {
-    fn add(&mut self, of_show: OfShow, read: &impl Fn(&[Breach])) {
+    fn add(&mut self, of_show: ShowReport, read: &impl Fn(&[Breach])) {
         for (region, checked) in of_show.checked {
             read(&checked.breaches);
             let summary = self.regions.entry(region).or_default();
@@ -127,13 +127,13 @@ impl Report {
             summary.archived += u64::from(checked.archived);
             summary.entries += checked.entries;
             summary.behind += u64::from(checked.behind);
-            self.blame(checked.breaches);
+            self.add_breaches(checked.breaches);
         }
         self.compared += u64::from(of_show.compared);
-        self.blame(of_show.differing);
+        self.add_breaches(of_show.differing);
     }
 
-    fn blame(&mut self, breaches: Vec<Breach>) {
+    fn add_breaches(&mut self, breaches: Vec<Breach>) {
         for breach in &breaches {
             self.regions.entry(breach.region.clone()).or_default().breaches += 1;
         }
@@ -168,8 +168,8 @@ async fn next_page(stores: &[Store], after: Option<ShowId>) -> anyhow::Result<(V
     Ok((page, upto.is_some()))
 }
 
-async fn one(stores: &[Store], show: ShowId, pauses: &AtomicU32) -> anyhow::Result<OfShow> {
-    let mut of_show = OfShow::default();
+async fn one(stores: &[Store], show: ShowId, pauses: &AtomicU32) -> anyhow::Result<ShowReport> {
+    let mut of_show = ShowReport::default();
     // The last entry that all stores of the show have committed. Archived shows are not compared.
     let mut mark: Option<i64> = None;
     let mut holding = 0;

@@ -16,7 +16,7 @@ fn store(region: &str, pool: &Pool) -> Store {
 }
 
 /// The broken rules, by show.
-fn told(report: &Report) -> BTreeSet<(ShowId, Rule)> {
+fn reported(report: &Report) -> BTreeSet<(ShowId, Rule)> {
     report.breaches.iter().map(|breach| (breach.show, breach.rule)).collect()
 }
 
@@ -137,12 +137,12 @@ async fn each_damaged_row_is_reported() {
         assert!(client.execute(*damage, &[&show.0]).await.unwrap() > 0, "{what}");
     }
     let report = verify(&[store("eu", pool)], |_| ()).await.unwrap();
-    let told = told(&report);
+    let reported = reported(&report);
     for (show, (what, rule, _)) in shows.iter().zip(DAMAGED_ROWS) {
-        assert!(told.contains(&(*show, *rule)), "{what}: {:#?}", report.breaches);
+        assert!(reported.contains(&(*show, *rule)), "{what}: {:#?}", report.breaches);
     }
     let whole = shows.last().unwrap();
-    assert!(!told.iter().any(|(show, _)| show == whole), "{:#?}", report.breaches);
+    assert!(!reported.iter().any(|(show, _)| show == whole), "{:#?}", report.breaches);
     assert_eq!(report.regions["eu"].breaches, report.breaches.len() as u64);
 }
 
@@ -273,11 +273,11 @@ async fn each_inconsistent_journal_is_reported() {
         shows.push(write(&database.pool, &drafts).await);
     }
     let report = verify(&[store("eu", &database.pool)], |_| ()).await.unwrap();
-    let told = told(&report);
+    let reported = reported(&report);
     for (show, (what, rule, _)) in shows.iter().zip(LIES) {
-        assert!(told.contains(&(*show, *rule)), "{what}: {:#?}", report.breaches);
+        assert!(reported.contains(&(*show, *rule)), "{what}: {:#?}", report.breaches);
     }
-    assert!(!told.iter().any(|(show, _)| *show == whole), "{:#?}", report.breaches);
+    assert!(!reported.iter().any(|(show, _)| *show == whole), "{:#?}", report.breaches);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -335,8 +335,8 @@ async fn read_models_may_be_ahead_of_the_mark_where_a_majority_holds_the_entry()
     let stores = [store("eu", &region.app.pool), store("us", &us.pool), store("ap", &ap.pool)];
     let report = verify(&stores, |_| ()).await.unwrap();
     assert!(report.breaches.iter().all(|breach| breach.region == "eu" && breach.rule == Rule::ReadModel));
-    let told: BTreeSet<_> = report.breaches.iter().map(|breach| breach.show).collect();
-    assert_eq!(told, BTreeSet::from([shows[1], shows[2]]), "{:#?}", report.breaches);
+    let reported: BTreeSet<_> = report.breaches.iter().map(|breach| breach.show).collect();
+    assert_eq!(reported, BTreeSet::from([shows[1], shows[2]]), "{:#?}", report.breaches);
     let of_alone = report.breaches.iter().find(|breach| breach.show == shows[1]).unwrap();
     let seq = alone.len();
     assert_eq!(of_alone.detail, format!("the read models stand at {seq}, which 1 of 3 hold"));

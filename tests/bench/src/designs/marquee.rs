@@ -73,12 +73,12 @@ impl Marquee {
         let (shows_led, names) = (Vec::with_capacity(shows as usize), Vec::new());
         let customers = (0..10_000).map(|_| UserId::new()).collect();
         let mut all = Self { region, view, leaders, queue, shows: shows_led, names, customers, stop };
-        all.lead_more(shows, seats).await?;
+        all.add_led_shows(shows, seats).await?;
         Ok(all)
     }
 
     /// Creates more shows and leads them.
-    pub async fn lead_more(&mut self, shows: u32, seats: u32) -> anyhow::Result<()> {
+    pub async fn add_led_shows(&mut self, shows: u32, seats: u32) -> anyhow::Result<()> {
         let name = |seat: u32| format!("{}{}", row_name(seat / ROW), seat % ROW + 1);
         self.names.extend((u32::try_from(self.names.len())?..seats).map(name));
         for _ in 0..shows {
@@ -111,7 +111,7 @@ impl Marquee {
     }
 
     /// Adds shows that this process owns, but that no request needs.
-    pub fn know_more(&self, shows: u32) {
+    pub fn add_idle_shows(&self, shows: u32) {
         (0..shows).for_each(|_| self.owns(ShowId::new(&self.region)));
     }
 

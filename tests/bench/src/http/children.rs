@@ -57,8 +57,8 @@ impl Running {
         let deadline = Instant::now() + PATIENCE;
         while TcpStream::connect(address).await.is_err() {
             if let Some(status) = running.child.try_wait()? {
-                let said = std::fs::read_to_string(log).unwrap_or_default();
-                bail!("{} exited ({status}): {said}", program.display());
+                let log_text = std::fs::read_to_string(log).unwrap_or_default();
+                bail!("{} exited ({status}): {log_text}", program.display());
             }
             anyhow::ensure!(Instant::now() < deadline, "{} does not listen", program.display());
             tokio::time::sleep(Duration::from_millis(20)).await;

@@ -29,8 +29,8 @@ impl Default for Events {
 }
 
 impl Events {
-    /// Adds received bytes, and calls `heard` with every event that is complete.
-    pub fn feed(&mut self, mut bytes: &[u8], mut heard: impl FnMut(&[u8])) -> anyhow::Result<()> {
+    /// Adds received bytes, and calls `received` with every event that is complete.
+    pub fn feed(&mut self, mut bytes: &[u8], mut received: impl FnMut(&[u8])) -> anyhow::Result<()> {
         while let Some(first) = bytes.first() {
             match self.at {
                 At::Size if *first == b'\n' => {
@@ -58,7 +58,7 @@ impl Events {
         }
         let mut done = 0;
         while let Some(end) = find(&self.text, b"\n\n", done) {
-            heard(&self.text[done..end]);
+            received(&self.text[done..end]);
             done = end + 2;
         }
         self.text.drain(..done);
@@ -70,14 +70,14 @@ impl Events {
     }
 }
 
-/// Reads a stream until it ends, and calls `heard` with every event.
+/// Reads a stream until it ends, and calls `received` with every event.
 pub async fn read_events(
     stream: TcpStream,
     first: Vec<u8>,
-    mut heard: impl FnMut(&[u8]),
+    mut received: impl FnMut(&[u8]),
 ) -> anyhow::Result<()> {
     let mut events = Events::default();
-    events.feed(&first, &mut heard)?;
+    events.feed(&first, &mut received)?;
     drop(first);
     loop {
         // Allocates the buffer only when there are data to read.
@@ -85,7 +85,7 @@ pub async fn read_events(
         let mut buffer = [0; 4096];
         match stream.try_read(&mut buffer) {
             Ok(0) => return Ok(()),
-            Ok(read) => events.feed(&buffer[..read], &mut heard)?,
+            Ok(read) => events.feed(&buffer[..read], &mut received)?,
             Err(error) if error.kind() == std::io::ErrorKind::WouldBlock => {}
             Err(error) => return Err(error.into()),
         }
@@ -94,12 +94,12 @@ pub async fn read_events(
 
 /// Waits for the first complete event.
 pub async fn first(mut stream: TcpStream, first: Vec<u8>) -> anyhow::Result<()> {
-    let (mut events, mut heard, mut buffer) = (Events::default(), 0, vec![0; 16 * 1024]);
-    events.feed(&first, |_| heard += 1)?;
-    while heard == 0 {
+    let (mut events, mut received, mut buffer) = (Events::default(), 0, vec![0; 16 * 1024]);
+    events.feed(&first, |_| received += 1)?;
+    while received == 0 {
         let read = stream.read(&mut buffer).await?;
         anyhow::ensure!(read > 0, "the stream ended before its first event");
-        events.feed(&buffer[..read], |_| heard += 1)?;
+        events.feed(&buffer[..read], |_| received += 1)?;
     }
     Ok(())
 }
@@ -125,12 +125,14 @@ mod tests {
     fn events_are_whole_however_chunks_and_reads_cut_them() {
         let body = b"5\r\nid: 1\r\n9;x=1\r\n\nevent: c\r\n2a\r\nhange\ndata: {\"seats\":[{\"seat\":\"A1\"}]}\n\n:\n\n\r\n";
         for piece in [1, 2, 7, body.len()] {
-            let (mut events, mut heard) = (Events::default(), Vec::new());
+            let (mut events, mut received) = (Events::default(), Vec::new());
             for bytes in body.chunks(piece) {
-                events.feed(bytes, |event| heard.push(String::from_utf8(event.to_vec()).unwrap())).unwrap();
+                events
+                    .feed(bytes, |event| received.push(String::from_utf8(event.to_vec()).unwrap()))
+                    .unwrap();
             }
             assert_eq!(
-                heard,
+                received,
                 ["id: 1\nevent: change\ndata: {\"seats\":[{\"seat\":\"A1\"}]}", ":"],
                 "{piece}"
             );

@@ -59,11 +59,11 @@ pub async fn mixed(data: &Path, plan: &MixedPlan, progress: &Progress) -> anyhow
         steps: Mutex::default(),
     });
     progress.add_total(plan.pace.rounds as u64);
-    evening.clone().go_on(plan.rate, plan.pace.warm_up()).await?;
+    evening.clone().generate_load(plan.rate, plan.pace.warm_up()).await?;
     let mut rounds: BTreeMap<&'static str, Vec<Measurement>> = BTreeMap::new();
     for round in 0..plan.pace.rounds {
         let started = Instant::now();
-        evening.clone().go_on(plan.rate, plan.pace.time).await?;
+        evening.clone().generate_load(plan.rate, plan.pace.time).await?;
         let seconds = started.elapsed().as_secs_f64();
         let steps = std::mem::take(&mut *evening.steps());
         progress.done(&format!("round {}: {} steps", round + 1, steps.values().map(|s| s.done).sum::<u64>()));
@@ -80,7 +80,7 @@ pub async fn mixed(data: &Path, plan: &MixedPlan, progress: &Progress) -> anyhow
 }
 
 impl Evening {
-    async fn go_on(self: Arc<Self>, rate: f64, time: Duration) -> anyhow::Result<()> {
+    async fn generate_load(self: Arc<Self>, rate: f64, time: Duration) -> anyhow::Result<()> {
         let (started, mut visitors) = (Instant::now(), JoinSet::new());
         for n in 0..(rate * time.as_secs_f64()).ceil() as u64 {
             let intended = started + Duration::from_secs_f64(n as f64 / rate);

@@ -68,15 +68,15 @@ async fn take(wan: Wan, callers: Arc<ConnectionOwners>, listener: TcpListener, t
         let (wan, callers) = (wan.clone(), callers.clone());
         tokio::spawn(async move {
             let Ok(SocketAddr::V4(here)) = stream.local_addr() else { return };
-            let from = who(callers, peer, here).await;
+            let from = place_of_caller(callers, peer, here).await;
             // Both ends notice the end of the connection through their sockets.
-            let _ = pass_on(&wan, stream, from, to, port).await;
+            let _ = forward(&wan, stream, from, to, port).await;
         });
     }
 }
 
 /// The caller's place. A caller that is not a part of the platform is a customer.
-async fn who(callers: Arc<ConnectionOwners>, peer: SocketAddrV4, here: SocketAddrV4) -> usize {
+async fn place_of_caller(callers: Arc<ConnectionOwners>, peer: SocketAddrV4, here: SocketAddrV4) -> usize {
     let part = tokio::task::spawn_blocking(move || callers.part(peer, here)).await.ok().flatten();
     let place =
         part.and_then(|part| place_named(part.split_once('-').map_or(part.as_str(), |(_, place)| place)));
@@ -84,19 +84,20 @@ async fn who(callers: Arc<ConnectionOwners>, peer: SocketAddrV4, here: SocketAdd
 }
 
 /// The connection has ended.
-struct Over;
+struct Closed;
 
-async fn pass_on(wan: &Wan, caller: TcpStream, from: usize, to: usize, port: u16) -> Result<(), Over> {
+async fn forward(wan: &Wan, caller: TcpStream, from: usize, to: usize, port: u16) -> Result<(), Closed> {
     let (there, back) = (Lane { wan, from, to }, Lane { wan, from: to, to: from });
     sleep_until(there.due().await?).await;
     let Ok(called) = TcpStream::connect((Ipv4Addr::LOCALHOST, port)).await else {
         sleep_until(back.due().await?).await;
-        return Err(Over);
+        return Err(Closed);
     };
     let _ = (caller.set_nodelay(true), called.set_nodelay(true));
-    let ((caller_says, caller_hears), (called_says, called_hears)) =
+    let ((client_reader, client_writer), (server_reader, server_writer)) =
         (caller.into_split(), called.into_split());
-    tokio::try_join!(there.carry(caller_says, called_hears), back.carry(called_says, caller_hears)).map(drop)
+    tokio::try_join!(there.carry(client_reader, server_writer), back.carry(server_reader, client_writer))
+        .map(drop)
 }
 
 /// One direction of a connection.
@@ -108,10 +109,10 @@ struct Lane<'a> {
 
 impl Lane<'_> {
     /// The time at which a piece sent now arrives.
-    async fn due(&self) -> Result<Instant, Over> {
+    async fn due(&self) -> Result<Instant, Closed> {
         let began = Instant::now();
         loop {
-            let link = self.wan.link(self.from, self.to).ok_or(Over)?;
+            let link = self.wan.link(self.from, self.to).ok_or(Closed)?;
             let on_its_way = link.takes(rand::random_range(0..1000));
             self.wan.count(on_its_way);
             if on_its_way {
@@ -119,37 +120,37 @@ impl Lane<'_> {
             }
             let ends = !link.cut && rand::random_range(0..ENDS) == 0;
             if ends || began.elapsed() > GIVEN_UP_AFTER {
-                return Err(Over);
+                return Err(Closed);
             }
             sleep(AGAIN_AFTER).await;
         }
     }
 
-    async fn carry(&self, mut read: OwnedReadHalf, mut write: OwnedWriteHalf) -> Result<(), Over> {
+    async fn carry(&self, mut read: OwnedReadHalf, mut write: OwnedWriteHalf) -> Result<(), Closed> {
         let (pieces, mut arriving) = mpsc::channel::<(Instant, Vec<u8>)>(UNDER_WAY);
-        let take_in = async move {
+        let read_packets = async move {
             loop {
                 let mut piece = vec![0; PIECE];
                 // A broken connection has ended too.
                 let length = read.read(&mut piece).await.unwrap_or(0);
                 piece.truncate(length);
                 let due = self.due().await?;
-                pieces.send((due, piece)).await.map_err(|_| Over)?;
+                pieces.send((due, piece)).await.map_err(|_| Closed)?;
                 if length == 0 {
                     return Ok(());
                 }
             }
         };
-        let give_out = async move {
+        let write_packets = async move {
             while let Some((due, piece)) = arriving.recv().await {
                 sleep_until(due).await;
                 let given =
                     if piece.is_empty() { write.shutdown().await } else { write.write_all(&piece).await };
-                given.map_err(|_| Over)?;
+                given.map_err(|_| Closed)?;
             }
             Ok(())
         };
-        tokio::try_join!(take_in, give_out).map(drop)
+        tokio::try_join!(read_packets, write_packets).map(drop)
     }
 }
 
@@ -161,7 +162,7 @@ mod tests {
     const TRIP: Duration = Duration::from_millis(60);
 
     /// Identifies every caller as a customer.
-    fn nobody() -> Arc<ConnectionOwners> {
+    fn no_owners() -> Arc<ConnectionOwners> {
         Arc::new(ConnectionOwners::new("/nowhere".into()))
     }
 
@@ -181,11 +182,11 @@ mod tests {
         links.round_trip(CUSTOMERS, 0, TRIP);
         let (wan, listener) = (Wan::new(links), TcpListener::bind("127.77.0.9:0").await.unwrap());
         let address = listener.local_addr().unwrap();
-        tokio::spawn(take(wan.clone(), nobody(), listener, 0, port));
+        tokio::spawn(take(wan.clone(), no_owners(), listener, 0, port));
         (wan, address)
     }
 
-    async fn said(stream: &mut TcpStream, text: &[u8]) -> Duration {
+    async fn echo_time(stream: &mut TcpStream, text: &[u8]) -> Duration {
         let began = Instant::now();
         stream.write_all(text).await.unwrap();
         let mut answer = vec![0; text.len()];
@@ -198,15 +199,15 @@ mod tests {
     async fn connections_take_the_links_delay_and_wait_while_one_way_is_cut() {
         let (wan, address) = echo().await;
         let mut stream = TcpStream::connect(address).await.unwrap();
-        said(&mut stream, b"first").await;
-        let took = said(&mut stream, &[7; 3 * PIECE]).await;
+        echo_time(&mut stream, b"first").await;
+        let took = echo_time(&mut stream, &[7; 3 * PIECE]).await;
         assert!(took >= TRIP, "{took:?}");
         wan.change(|links| links.change(0, CUSTOMERS, |link| link.cut = true));
         let heal = async {
             sleep(Duration::from_millis(500)).await;
             wan.change(Links::heal);
         };
-        let (took, ()) = tokio::join!(said(&mut stream, b"through the cut"), heal);
+        let (took, ()) = tokio::join!(echo_time(&mut stream, b"through the cut"), heal);
         assert!(took >= Duration::from_millis(500), "{took:?}");
         // When one side ends the connection, the other side is notified.
         stream.shutdown().await.unwrap();
@@ -221,7 +222,7 @@ mod tests {
         let (wan, listener) = (Wan::new(links), TcpListener::bind("127.77.0.9:0").await.unwrap());
         wan.change(|links| links.round_trip(CUSTOMERS, 0, TRIP));
         let address = listener.local_addr().unwrap();
-        tokio::spawn(take(wan, nobody(), listener, 0, unused.port()));
+        tokio::spawn(take(wan, no_owners(), listener, 0, unused.port()));
         let began = Instant::now();
         let mut stream = TcpStream::connect(address).await.unwrap();
         assert_eq!(stream.read(&mut [0; 8]).await.unwrap_or(0), 0);

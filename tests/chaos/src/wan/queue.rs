@@ -61,7 +61,7 @@ impl Links {
 }
 
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct OnItsWay {
+struct InFlight {
     due: At,
     order: u64,
     to: usize,
@@ -72,7 +72,7 @@ struct OnItsWay {
 #[derive(Debug, Default)]
 pub struct Queue {
     order: u64,
-    packets: BinaryHeap<Reverse<OnItsWay>>,
+    packets: BinaryHeap<Reverse<InFlight>>,
 }
 
 impl Queue {
@@ -83,7 +83,7 @@ impl Queue {
             return false;
         }
         self.order += 1;
-        self.packets.push(Reverse(OnItsWay { due: now + link.delay, order: self.order, to, packet }));
+        self.packets.push(Reverse(InFlight { due: now + link.delay, order: self.order, to, packet }));
         true
     }
 

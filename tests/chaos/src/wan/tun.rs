@@ -28,9 +28,9 @@ pub fn start(wan: Wan, devices: Vec<Tun>) -> anyhow::Result<()> {
     let inner = Arc::new(Inner { wan, began: Instant::now(), queue, news, devices });
     for place in 0..inner.devices.len() {
         let inner = inner.clone();
-        std::thread::Builder::new().name(format!("wan-{place}")).spawn(move || inner.take_in(place))?;
+        std::thread::Builder::new().name(format!("wan-{place}")).spawn(move || inner.read_packets(place))?;
     }
-    std::thread::Builder::new().name("wan".into()).spawn(move || inner.give_out())?;
+    std::thread::Builder::new().name("wan".into()).spawn(move || inner.write_packets())?;
     Ok(())
 }
 
@@ -39,7 +39,7 @@ impl Inner {
         self.queue.lock().expect("no code panics while holding it")
     }
 
-    fn take_in(&self, from: usize) {
+    fn read_packets(&self, from: usize) {
         let mut buffer = [0; LONGEST];
         loop {
             let length = match self.devices[from].recv(&mut buffer) {
@@ -67,7 +67,7 @@ impl Inner {
         }
     }
 
-    fn give_out(&self) {
+    fn write_packets(&self) {
         let mut queue = self.lock();
         loop {
             let now = self.began.elapsed();

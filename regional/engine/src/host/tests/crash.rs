@@ -17,7 +17,7 @@ use rustix::process::{Pid, Signal, kill_process};
 use show::testing::facts;
 use show::{PlanRow, PlanSeat};
 
-use super::load::{Book, ROWS, Tell, customers, ledgers};
+use super::load::{CommandLog, LogLine, ROWS, customers, ledgers};
 use super::*;
 
 /// Marks the lines of the book in the output of a test's process.
@@ -60,7 +60,7 @@ pub(super) fn large_show() -> (ShowId, CommandRecord) {
 }
 
 /// Waits until `more` further commands are acknowledged.
-pub(super) async fn more_done(book: &Mutex<Book>, more: u64) {
+pub(super) async fn more_done(book: &Mutex<CommandLog>, more: u64) {
     let enough = book.lock().unwrap().done() + more;
     let deadline = Instant::now() + Duration::from_secs(60);
     while book.lock().unwrap().done() < enough {
@@ -92,11 +92,11 @@ async fn a_killed_postgres_loses_nothing_and_invents_nothing() {
     let (mut server, url) = database(true).await;
     let engine = start_engine(&url, 1);
     let shows = shows(&engine, 3).await;
-    let book = Arc::new(Mutex::new(Book::default()));
+    let book = Arc::new(Mutex::new(CommandLog::default()));
     let noted = book.clone();
-    let tell: Tell = Arc::new(move |line| noted.lock().unwrap().line(line));
+    let log_line: LogLine = Arc::new(move |line| noted.lock().unwrap().line(line));
     let stop = Arc::new(AtomicBool::new(false));
-    let at_work = customers(&engine, &shows, 8, seed, &tell, &stop);
+    let at_work = customers(&engine, &shows, 8, seed, &log_line, &stop);
     let mut before = None;
     for crash in 0..crashes {
         more_done(&book, 20).await;
@@ -128,7 +128,7 @@ async fn a_killed_postgres_loses_nothing_and_invents_nothing() {
 
 /// Compares the book with the journals, settles the unknown outcomes through a process, and compares again.
 async fn finish(
-    mut book: Book,
+    mut book: CommandLog,
     engine: &Engine,
     url: &str,
     shows: &[ShowId],
@@ -160,22 +160,23 @@ const CHILD: &str = "MARQUEE_TEST_CHILD";
 /// output.
 #[tokio::test(flavor = "multi_thread")]
 async fn child() {
-    let Ok(told) = std::env::var(CHILD) else { return };
-    let mut told = told.split(' ');
-    let (url, session, seed) = (told.next().unwrap(), told.next().unwrap(), told.next().unwrap());
+    let Ok(arguments) = std::env::var(CHILD) else { return };
+    let mut arguments = arguments.split(' ');
+    let (url, session, seed) =
+        (arguments.next().unwrap(), arguments.next().unwrap(), arguments.next().unwrap());
     let engine = start_engine(url, session.parse().unwrap());
-    let shows: Vec<ShowId> = told.map(|show| show.parse().unwrap()).collect();
+    let shows: Vec<ShowId> = arguments.map(|show| show.parse().unwrap()).collect();
     for show in &shows {
         owned_by(&engine, *show, "eu", 1);
     }
-    let tell: Tell = Arc::new(|line| {
+    let log_line: LogLine = Arc::new(|line| {
         let mut out = std::io::stdout().lock();
         // The line and its end are written together, so that a line is complete or missing.
         out.write_all(format!("{MARK}{line}\n").as_bytes()).unwrap();
         out.flush().unwrap();
     });
     let never = Arc::new(AtomicBool::new(false));
-    futures::future::join_all(customers(&engine, &shows, 8, seed.parse().unwrap(), &tell, &never)).await;
+    futures::future::join_all(customers(&engine, &shows, 8, seed.parse().unwrap(), &log_line, &never)).await;
 }
 
 fn start_child(url: &str, session: u64, seed: u64, shows: &[ShowId]) -> Child {
@@ -196,7 +197,7 @@ async fn a_killed_process_loses_nothing_and_invents_nothing() {
     let (_server, url) = database(true).await;
     let first = start_engine(&url, 1);
     let shows = shows(&first, 3).await;
-    let book = Arc::new(Mutex::new(Book::default()));
+    let book = Arc::new(Mutex::new(CommandLog::default()));
     let mut before = None;
     for life in 0..crashes {
         let mut child = start_child(&url, 2 + life, rng.random::<u64>() >> 1, &shows);

@@ -21,7 +21,7 @@ use crate::Engine;
 use crate::host::{CommandResult, HostError};
 
 /// Receives the lines that customers add to the book.
-pub type Tell = Arc<dyn Fn(&str) + Send + Sync>;
+pub type LogLine = Arc<dyn Fn(&str) + Send + Sync>;
 
 /// The halls of the shows that are sold here have ten rows of ten seats.
 pub const ROWS: usize = 10;
@@ -62,7 +62,7 @@ fn command(show: ShowId, what: &str) -> Command {
     }
 }
 
-fn asked(show: ShowId, key: &str, what: &str) -> CommandRequest {
+fn keyed_request(show: ShowId, key: &str, what: &str) -> CommandRequest {
     let id = HEXLOWER.decode(key.as_bytes()).unwrap().try_into().unwrap();
     CommandRequest {
         command: command(show, what),
@@ -88,7 +88,7 @@ fn outcome(answer: &Result<CommandResult, HostError>) -> String {
 }
 
 /// Sends one request after the other, until `stop` is set.
-async fn customer(engine: Engine, shows: Vec<ShowId>, seed: u64, tell: Tell, stop: Arc<AtomicBool>) {
+async fn customer(engine: Engine, shows: Vec<ShowId>, seed: u64, log_line: LogLine, stop: Arc<AtomicBool>) {
     let mut rng = StdRng::seed_from_u64(seed);
     let mut own: Vec<(ShowId, ReservationId)> = Vec::new();
     while !stop.load(Ordering::Relaxed) {
@@ -104,8 +104,8 @@ async fn customer(engine: Engine, shows: Vec<ShowId>, seed: u64, tell: Tell, sto
             let seats: Vec<String> = (first..=last).map(seat_name).collect();
             (*shows.choose(&mut rng).unwrap(), format!("reserve {}", seats.join(",")))
         };
-        tell(&format!("? {show} {key} {what}"));
-        let answer = engine.leaders.execute(show, asked(show, &key, &what)).await;
+        log_line(&format!("? {show} {key} {what}"));
+        let answer = engine.leaders.execute(show, keyed_request(show, &key, &what)).await;
         // Customers also take over reservations of others, including customers of a killed process, and
         // cancel them in time: a full hall would only refuse.
         if let Ok((host, CommandResult::Refused { .. })) = &answer {
@@ -121,7 +121,7 @@ async fn customer(engine: Engine, shows: Vec<ShowId>, seed: u64, tell: Tell, sto
         {
             own.push((show, *reservation));
         }
-        tell(&format!("! {key} {}", outcome(&answer)));
+        log_line(&format!("! {key} {}", outcome(&answer)));
         if answer.is_err() {
             // A store that is away fails at once. The pause keeps the book readable.
             tokio::time::sleep(Duration::from_millis(rng.random_range(1..10))).await;
@@ -135,53 +135,60 @@ pub fn customers(
     shows: &[ShowId],
     count: u64,
     seed: u64,
-    tell: &Tell,
+    log_line: &LogLine,
     stop: &Arc<AtomicBool>,
 ) -> Vec<tokio::task::JoinHandle<()>> {
     (0..count)
         .map(|n| {
-            let (engine, shows, tell, stop) = (engine.clone(), shows.to_vec(), tell.clone(), stop.clone());
-            tokio::spawn(customer(engine, shows, seed.wrapping_add(n.wrapping_mul(0x9e37_79b9)), tell, stop))
+            let (engine, shows, log_line, stop) =
+                (engine.clone(), shows.to_vec(), log_line.clone(), stop.clone());
+            tokio::spawn(customer(
+                engine,
+                shows,
+                seed.wrapping_add(n.wrapping_mul(0x9e37_79b9)),
+                log_line,
+                stop,
+            ))
         })
         .collect()
 }
 
 /// The requests of all customers, and the answers.
 #[derive(Default)]
-pub struct Book {
+pub struct CommandLog {
     /// By key: the show, the request, and the last answer.
-    pages: BTreeMap<String, (ShowId, String, Told)>,
+    pages: BTreeMap<String, (ShowId, String, LoggedOutcome)>,
     done: Arc<AtomicU64>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-enum Told {
+enum LoggedOutcome {
     Done(Value),
-    Not,
+    NotDone,
     /// The outcome is unknown, or there was no answer.
     Unknown,
     Broken(String),
 }
 
-impl Book {
+impl CommandLog {
     pub fn line(&mut self, line: &str) {
         let mut parts = line.splitn(4, ' ');
         match (parts.next(), parts.next(), parts.next(), parts.next()) {
             (Some("?"), Some(show), Some(key), Some(what)) => {
-                let page = (show.parse().unwrap(), what.to_owned(), Told::Unknown);
+                let page = (show.parse().unwrap(), what.to_owned(), LoggedOutcome::Unknown);
                 assert!(self.pages.insert(key.to_owned(), page).is_none(), "{key} is used twice");
             }
             (Some("!"), Some(key), Some(word), rest) => {
-                let told = match (word, line.splitn(4, ' ').nth(3)) {
-                    ("done", Some(group)) => Told::Done(serde_json::from_str(group).unwrap()),
-                    ("refused" | "not-done", _) => Told::Not,
-                    ("unknown", _) => Told::Unknown,
-                    _ => Told::Broken(format!("{word} {rest:?}")),
+                let logged = match (word, line.splitn(4, ' ').nth(3)) {
+                    ("done", Some(group)) => LoggedOutcome::Done(serde_json::from_str(group).unwrap()),
+                    ("refused" | "not-done", _) => LoggedOutcome::NotDone,
+                    ("unknown", _) => LoggedOutcome::Unknown,
+                    _ => LoggedOutcome::Broken(format!("{word} {rest:?}")),
                 };
-                if matches!(told, Told::Done(_)) {
+                if matches!(logged, LoggedOutcome::Done(_)) {
                     self.done.fetch_add(1, Ordering::Relaxed);
                 }
-                self.pages.get_mut(key).expect("an answer follows its request").2 = told;
+                self.pages.get_mut(key).expect("an answer follows its request").2 = logged;
             }
             _ => panic!("{line}"),
         }
@@ -193,7 +200,7 @@ impl Book {
     }
 
     pub fn unknown(&self) -> usize {
-        self.pages.values().filter(|page| page.2 == Told::Unknown).count()
+        self.pages.values().filter(|page| page.2 == LoggedOutcome::Unknown).count()
     }
 
     /// Repeats every request of unknown outcome under its key. Each must get a definite answer now.
@@ -201,14 +208,18 @@ impl Book {
         let unknown: Vec<(String, ShowId, String)> = self
             .pages
             .iter()
-            .filter(|(_, page)| page.2 == Told::Unknown)
+            .filter(|(_, page)| page.2 == LoggedOutcome::Unknown)
             .map(|(key, (show, what, _))| (key.clone(), *show, what.clone()))
             .collect();
         for (key, show, what) in unknown {
             let mut last = String::new();
             for _ in 0..100 {
                 last = outcome(
-                    &engine.leaders.execute(show, asked(show, &key, &what)).await.map(|(_, answer)| answer),
+                    &engine
+                        .leaders
+                        .execute(show, keyed_request(show, &key, &what))
+                        .await
+                        .map(|(_, answer)| answer),
                 );
                 if last.starts_with("done") || last == "refused" {
                     break;
@@ -216,19 +227,19 @@ impl Book {
                 tokio::time::sleep(Duration::from_millis(50)).await;
             }
             self.line(&format!("! {key} {last}"));
-            assert_ne!(self.pages[&key].2, Told::Unknown, "{what}: {last}");
+            assert_ne!(self.pages[&key].2, LoggedOutcome::Unknown, "{what}: {last}");
         }
     }
 
     /// Checks that each acknowledged request is in its journal once and as it was answered, that no refused
     /// one is there, that each one of unknown outcome is there at most once, and that there are no others.
     pub fn compare(&self, ledgers: &BTreeMap<ShowId, Ledger>) -> Result<(), String> {
-        for (key, (show, what, told)) in &self.pages {
+        for (key, (show, what, logged)) in &self.pages {
             let stands = ledgers[show].by_key.get(key).map_or(&[][..], Vec::as_slice);
-            match (told, stands) {
-                (Told::Done(group), [one]) if group == one => {}
-                (Told::Not, []) | (Told::Unknown, [] | [_]) => {}
-                _ => return Err(format!("{what} under {key}: answered {told:?}, journaled {stands:?}")),
+            match (logged, stands) {
+                (LoggedOutcome::Done(group), [one]) if group == one => {}
+                (LoggedOutcome::NotDone, []) | (LoggedOutcome::Unknown, [] | [_]) => {}
+                _ => return Err(format!("{what} under {key}: answered {logged:?}, journaled {stands:?}")),
             }
         }
         for ledger in ledgers.values() {

@@ -139,11 +139,11 @@ impl Platform {
     /// Informs all regions that `owner` owns the show.
     pub fn owned(&self, show: ShowId, owner: &str, epoch: u64) {
         for engine in self.engines.values() {
-            Self::tell(engine, show, owner, epoch);
+            Self::set_owner(engine, show, owner, epoch);
         }
     }
 
-    pub fn tell(engine: &Engine, show: ShowId, owner: &str, epoch: u64) {
+    pub fn set_owner(engine: &Engine, show: ShowId, owner: &str, epoch: u64) {
         let (home, owner, replicas) = (region("eu"), region(owner), NAMES.map(region).to_vec());
         engine.view.note(ShowRecord { id: show, home, owner, epoch, replicas, prior: Vec::new() });
     }
@@ -161,7 +161,7 @@ impl Platform {
     }
 
     /// Cuts all links from and to a region, or restores them.
-    pub fn part(&self, name: &'static str, cut: bool) {
+    pub fn set_partitioned(&self, name: &'static str, cut: bool) {
         for ((from, to), link) in &self.links {
             if *from == name || *to == name {
                 link.cut(cut);
@@ -173,7 +173,13 @@ impl Platform {
         self.links.values().for_each(|link| link.cut(false));
     }
 
-    pub fn book(&self, at: &str, show: ShowId, seat: &str, key: Option<[u8; 16]>) -> JoinHandle<Heard> {
+    pub fn book(
+        &self,
+        at: &str,
+        show: ShowId,
+        seat: &str,
+        key: Option<[u8; 16]>,
+    ) -> JoinHandle<BookingResult> {
         let (engine, asked) = (self.engines[at].clone(), reserve_seat(show, seat, key));
         tokio::spawn(async move { engine.leaders.execute(show, asked).await.map(|(_, answer)| answer) })
     }
@@ -211,14 +217,14 @@ impl Platform {
             if journals.iter().all(|other| other == &journals[0]) && *committed == hashes.len() as i64 {
                 return hashes.clone();
             }
-            let told: Vec<_> = journals.iter().map(|(c, h)| (*c, h.len())).collect();
-            assert!(Instant::now() < deadline, "the journals still differ: {told:?}");
+            let positions: Vec<_> = journals.iter().map(|(c, h)| (*c, h.len())).collect();
+            assert!(Instant::now() < deadline, "the journals still differ: {positions:?}");
             tokio::time::sleep(Duration::from_millis(10)).await;
         }
     }
 }
 
-pub(super) type Heard = Result<CommandResult, HostError>;
+pub(super) type BookingResult = Result<CommandResult, HostError>;
 
 /// Books a seat at `eu` such that the entry reaches `at`, but the answer does not come back. A lock on the
 /// show's head delays the write in `at` until the link is cut.
@@ -228,7 +234,7 @@ pub(super) async fn strand(
     show: ShowId,
     seat: &str,
     key: [u8; 16],
-) -> JoinHandle<Heard> {
+) -> JoinHandle<BookingResult> {
     wait_until("its journal has caught up", async || {
         platform.journal(at, show).await.1 == platform.journal("eu", show).await.1
     })
@@ -241,7 +247,7 @@ pub(super) async fn strand(
                   WHERE wait_event_type = 'Lock' AND datname = current_database()";
     let watcher = platform.engines[at].pool.get().await.unwrap();
     wait_until("its write", async || watcher.query_one(waits, &[]).await.unwrap().get::<_, i64>(0) > 0).await;
-    platform.part("eu", true);
+    platform.set_partitioned("eu", true);
     lock.rollback().await.unwrap();
     asked
 }

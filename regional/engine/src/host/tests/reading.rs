@@ -21,7 +21,7 @@ async fn a_leader_without_a_lease_returns_no_refusal_and_no_not_found() {
     let stamped = || headers(|headers| eu.mark(headers)).contains_key("x-may-be-stale");
     assert!(!stamped() && missing().await == 404);
 
-    platform.part("eu", true);
+    platform.set_partitioned("eu", true);
     // The lease is no proof, since another process may have begun to lead during it. The missing reservation
     // may exist there, and the refused command may have been executed there under the same key.
     let refused = platform.book("eu", show, "A1", Some([1; 16]));
@@ -30,7 +30,7 @@ async fn a_leader_without_a_lease_returns_no_refusal_and_no_not_found() {
     let refused = refused.await.unwrap();
     assert!(matches!(refused, Err(HostError::Unavailable(_))), "{refused:?}");
     for name in ["us", "ap"] {
-        Platform::tell(&platform.engines[name], show, "us", 2);
+        Platform::set_owner(&platform.engines[name], show, "us", 2);
     }
     platform.booked("us", show, "A2").await;
     wait_until("the lease is over", async || !eu.is_current()).await;
@@ -45,7 +45,7 @@ async fn a_leader_without_a_lease_returns_no_refusal_and_no_not_found() {
     platform.engines["ap"].leaders.create(other, group).await.unwrap();
     platform.booked("ap", other, "A1").await;
     let ap = platform.engines["ap"].leaders.get(other).await.unwrap();
-    platform.part("ap", true);
+    platform.set_partitioned("ap", true);
     wait_until("the lease is over", async || !ap.is_current()).await;
     let asked = platform.book("ap", other, "A1", None);
     let waits = &platform.engines["ap"].metrics.commands;
@@ -56,7 +56,7 @@ async fn a_leader_without_a_lease_returns_no_refusal_and_no_not_found() {
     assert!(ap.is_current(), "the lease is renewed");
 
     // The old leader learns that it was replaced, and rejects commands with the new owner's name.
-    Platform::tell(&platform.engines["eu"], show, "us", 2);
+    Platform::set_owner(&platform.engines["eu"], show, "us", 2);
     let elsewhere = platform.book("eu", show, "A1", None).await.unwrap();
     assert!(matches!(elsewhere, Err(HostError::NotOwner { epoch: 2, .. })), "{elsewhere:?}");
     assert!(stamped() && missing().await == 503);
@@ -92,7 +92,7 @@ async fn another_regions_show_is_read_from_its_copy_as_far_as_it_is_committed() 
 
     // Entries that `us` holds without knowing of a majority are not shown, and a read sends no request to
     // another region.
-    platform.part("ap", true);
+    platform.set_partitioned("ap", true);
     let open = strand(&platform, "us", show, "A3", [3; 16]).await;
     wait_until("us holds it", async || platform.journal("us", show).await.1.len() == 4).await;
     let again = us.copies.of(show).await.unwrap();
@@ -100,7 +100,7 @@ async fn another_regions_show_is_read_from_its_copy_as_far_as_it_is_committed() 
     assert_eq!(copy.read(Show::counts), [6, 2, 0, 0]);
 
     // `us` owns the show now, but cannot lead it without `ap`. The show remains readable.
-    Platform::tell(us, show, "us", 2);
+    Platform::set_owner(us, show, "us", 2);
     let why = us.leaders.get(show).await.err().unwrap();
     assert!(us.copies.of(show).await.is_none());
     let kept = us.copy_instead(show, false, &why).await.unwrap();
@@ -108,9 +108,9 @@ async fn another_regions_show_is_read_from_its_copy_as_far_as_it_is_committed() 
     assert!(us.copy_instead(show, true, &why).await.is_none(), "a read that needs the owner fails");
 
     // The next leader sends its state to the followers, including the entries that it found to be committed.
-    platform.part("ap", false);
-    platform.part("eu", true);
-    Platform::tell(&platform.engines["ap"], show, "us", 2);
+    platform.set_partitioned("ap", false);
+    platform.set_partitioned("eu", true);
+    Platform::set_owner(&platform.engines["ap"], show, "us", 2);
     // `us` has tried to reach `ap` for long, so its next attempt may be some time off.
     wait_until("the way to ap", async || us.leaders.is_reachable(&region("ap"))).await;
     // An attempt to lead that began earlier may fail without `ap`; its callers learn that nothing was done.
@@ -120,12 +120,12 @@ async fn another_regions_show_is_read_from_its_copy_as_far_as_it_is_committed() 
     })
     .await;
     let ap = &platform.engines["ap"];
-    let told = async || ap.copies.of(show).await.is_some_and(|c| c.read(Show::counts) == [4, 4, 0, 0]);
-    wait_until("the copy of the next leader", told).await;
+    let is_updated = async || ap.copies.of(show).await.is_some_and(|c| c.read(Show::counts) == [4, 4, 0, 0]);
+    wait_until("the copy of the next leader", is_updated).await;
     let copy = ap.copies.of(show).await.unwrap();
     assert_eq!(headers(|headers| copy.mark(headers))["x-show-epoch"], "2");
     wait_until("the old copy is evicted", async || us.metrics.replicas.copies.get() == 0).await;
     platform.heal();
-    Platform::tell(&platform.engines["eu"], show, "us", 2);
+    Platform::set_owner(&platform.engines["eu"], show, "us", 2);
     assert!(matches!(open.await.unwrap(), Err(HostError::OutcomeUnknown)));
 }

@@ -8,7 +8,7 @@ use std::time::Instant;
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 
-use super::load::{Book, Tell, count_leaderships, customers, ledgers};
+use super::load::{CommandLog, LogLine, count_leaderships, customers, ledgers};
 use super::platform::{NAMES, Platform, strand};
 use super::*;
 
@@ -76,7 +76,7 @@ async fn a_returning_region_also_catches_up_on_idle_shows() {
     let platform = Platform::start().await;
     let show = platform.show().await;
     platform.agree(show).await;
-    platform.part("ap", true);
+    platform.set_partitioned("ap", true);
     for seat in &SEATS[..5] {
         platform.booked("eu", show, seat).await;
     }
@@ -87,7 +87,7 @@ async fn a_returning_region_also_catches_up_on_idle_shows() {
     wait_until("the show has left memory", async || platform.engines["eu"].metrics.shows_active.get() == 0)
         .await;
     assert_eq!(platform.journal("ap", show).await.1.len(), 1);
-    platform.part("ap", false);
+    platform.set_partitioned("ap", false);
     // The first entry of the next leadership, and all entries before it.
     assert_eq!(platform.agree(show).await.len(), 7);
 }
@@ -102,7 +102,7 @@ async fn comparison_finds_missing_entries_that_no_process_tracks() {
     for show in &shows {
         platform.agree(*show).await;
     }
-    platform.part("ap", true);
+    platform.set_partitioned("ap", true);
     for show in &shows[..15] {
         platform.booked("eu", *show, "A1").await;
         wait_until("us has it", async || platform.journal("us", *show).await.0 == 2).await;
@@ -112,7 +112,7 @@ async fn comparison_finds_missing_entries_that_no_process_tracks() {
     platform.restart("us", &shows).await;
     platform.restart("eu", &shows).await;
     assert_eq!(platform.engines["eu"].metrics.shows_active.get(), 0);
-    platform.part("ap", false);
+    platform.set_partitioned("ap", false);
     for show in &shows {
         platform.agree(*show).await;
     }
@@ -134,15 +134,15 @@ async fn the_next_leader_resolves_open_commands_by_their_keys() {
     // The first command reaches one other region, whose answer is lost; the next leader finds its entry. The
     // second command reaches no other region.
     let [carried, stranded] = [[1; 16], [2; 16]];
-    platform.part("ap", true);
+    platform.set_partitioned("ap", true);
     let first = strand(&platform, "us", show, "A2", carried).await;
     let second = platform.book("eu", show, "A3", Some(stranded));
     wait_until("us holds it", async || platform.journal("us", show).await.1.len() == 3).await;
     wait_until("eu holds both", async || platform.journal("eu", show).await.1.len() == 4).await;
-    platform.part("ap", false);
-    platform.part("eu", true);
+    platform.set_partitioned("ap", false);
+    platform.set_partitioned("eu", true);
     for name in ["us", "ap"] {
-        Platform::tell(&platform.engines[name], show, "us", 2);
+        Platform::set_owner(&platform.engines[name], show, "us", 2);
     }
     // The first command took effect, so its result is returned again. The second did not, so another customer
     // may get its seat.
@@ -156,10 +156,10 @@ async fn the_next_leader_resolves_open_commands_by_their_keys() {
     let old = platform.engines["eu"].leaders.get(show).await.unwrap();
     assert_eq!(old.read(Show::counts), [7, 1, 0, 0]);
     platform.heal();
-    Platform::tell(&platform.engines["eu"], show, "us", 2);
+    Platform::set_owner(&platform.engines["eu"], show, "us", 2);
     for open in [first, second] {
-        let heard = open.await.unwrap();
-        assert!(matches!(heard, Err(HostError::OutcomeUnknown)), "{heard:?}");
+        let result = open.await.unwrap();
+        assert!(matches!(result, Err(HostError::OutcomeUnknown)), "{result:?}");
     }
     let refused = platform.engines["eu"].leaders.get(show).await.err().unwrap();
     assert!(matches!(refused, HostError::NotOwner { epoch: 2, .. }), "{refused}");
@@ -214,12 +214,12 @@ async fn acknowledged_commands_survive_leader_changes_and_broken_links() {
     platform.engines["eu"].leaders.create(show, group).await.unwrap();
 
     let stop = Arc::new(AtomicBool::new(false));
-    let book = Arc::new(Mutex::new(Book::default()));
+    let book = Arc::new(Mutex::new(CommandLog::default()));
     let page = book.clone();
-    let tell: Tell = Arc::new(move |line| page.lock().unwrap().line(line));
+    let log_line: LogLine = Arc::new(move |line| page.lock().unwrap().line(line));
     let mut at_work = Vec::new();
     for engine in platform.engines.values() {
-        at_work.extend(customers(engine, &[show], 4, chance.random::<u64>() >> 1, &tell, &stop));
+        at_work.extend(customers(engine, &[show], 4, chance.random::<u64>() >> 1, &log_line, &stop));
     }
     let (began, least, mut epoch) = (Instant::now(), Duration::from_secs(seconds), 1);
     let served = || book.lock().unwrap().done();
@@ -232,7 +232,7 @@ async fn acknowledged_commands_survive_leader_changes_and_broken_links() {
         tokio::time::sleep(Duration::from_millis(chance.random_range(50..400))).await;
         platform.heal();
         match chance.random_range(0..4) {
-            0 => platform.part(NAMES[chance.random_range(0..3)], true),
+            0 => platform.set_partitioned(NAMES[chance.random_range(0..3)], true),
             1 => {
                 let from = NAMES[chance.random_range(0..3)];
                 let to = NAMES.into_iter().filter(|to| *to != from).nth(chance.random_range(0..2)).unwrap();
@@ -246,7 +246,7 @@ async fn acknowledged_commands_survive_leader_changes_and_broken_links() {
             for (name, engine) in &platform.engines {
                 // Some regions learn of this change only with the next one.
                 if *name == owner || chance.random_bool(0.7) {
-                    Platform::tell(engine, show, owner, epoch);
+                    Platform::set_owner(engine, show, owner, epoch);
                 }
             }
         }
@@ -255,7 +255,7 @@ async fn acknowledged_commands_survive_leader_changes_and_broken_links() {
     platform.heal();
     platform.owned(show, "us", epoch + 1);
     futures::future::join_all(at_work).await;
-    drop(tell);
+    drop(log_line);
 
     let mut book = Arc::try_unwrap(book).ok().unwrap().into_inner().unwrap();
     let unknown = book.unknown();

@@ -13,7 +13,7 @@ use futures::StreamExt;
 use http_body_util::BodyExt;
 
 use super::crash::{more_done, shows};
-use super::load::{Book, Tell, count_leaderships, customers, ledgers};
+use super::load::{CommandLog, LogLine, count_leaderships, customers, ledgers};
 use super::*;
 
 #[tokio::test(flavor = "multi_thread")]
@@ -25,19 +25,19 @@ async fn two_processes_that_sell_the_same_shows_both_make_progress() {
     let shows = shows(&engines[0], 2).await;
     let stop = Arc::new(AtomicBool::new(false));
     // One book for both, since a key is valid at every process; and one for each, for counting.
-    let book = Arc::new(Mutex::new(Book::default()));
-    let each = [0, 1].map(|_| Arc::new(Mutex::new(Book::default())));
+    let book = Arc::new(Mutex::new(CommandLog::default()));
+    let each = [0, 1].map(|_| Arc::new(Mutex::new(CommandLog::default())));
     let mut at_work = Vec::new();
     for (engine, own) in engines.iter().zip(&each) {
         for show in &shows {
             owned_by(engine, *show, "eu", 1);
         }
         let (all, own) = (book.clone(), own.clone());
-        let tell: Tell = Arc::new(move |line| {
+        let log_line: LogLine = Arc::new(move |line| {
             all.lock().unwrap().line(line);
             own.lock().unwrap().line(line);
         });
-        at_work.extend(customers(engine, &shows, 6, rand::random::<u64>() >> 1, &tell, &stop));
+        at_work.extend(customers(engine, &shows, 6, rand::random::<u64>() >> 1, &log_line, &stop));
     }
     let began = Instant::now();
     // Both make progress from beginning to end: neither waits for the other to stop.

@@ -12,7 +12,7 @@ use crate::journal::statements::{Change, Found, Range};
 use crate::replicas::{Answer, Entry, Head, Mark, Reply, Request};
 
 /// The state of one show within the transaction.
-pub struct Working {
+pub struct ShowTransaction {
     standing: Standing,
     head: Head,
     held: BTreeMap<u64, Mark>,
@@ -39,7 +39,7 @@ pub fn ranges<'a>(works: impl Iterator<Item = (ShowId, &'a Work)>) -> Vec<Range>
 
 /// The initial state of each show, without those whose rows are unreadable. A missing head counts as an empty journal
 /// of incarnation 0, so the replica must recover if the store ever lost entries.
-pub fn working(found: Found, standings: &HashMap<ShowId, Standing>) -> HashMap<ShowId, Working> {
+pub fn working(found: Found, standings: &HashMap<ShowId, Standing>) -> HashMap<ShowId, ShowTransaction> {
     let Found { mut heads, mut marks } = found;
     let mut shows = HashMap::with_capacity(standings.len());
     for (show, standing) in standings {
@@ -54,12 +54,12 @@ pub fn working(found: Found, standings: &HashMap<ShowId, Standing>) -> HashMap<S
         let held = marks.remove(show).unwrap_or_default();
         let (cut_after, add) = (None, BTreeMap::new());
         let standing = *standing;
-        shows.insert(*show, Working { standing, head, held, cut_after, add, is_changed: false });
+        shows.insert(*show, ShowTransaction { standing, head, held, cut_after, add, is_changed: false });
     }
     shows
 }
 
-impl Working {
+impl ShowTransaction {
     pub fn handle(&mut self, work: Work) -> Reply {
         let (standing, head, held) = (self.standing, &self.head, &self.held);
         let replica = Replica { rules: Strict, standing, head, held };

@@ -80,11 +80,11 @@ impl Lane {
                 queue.push_back(waiting);
             }
             let batch = next_batch(&mut queue);
-            self.carry_out(batch).await;
+            self.execute_all(batch).await;
         }
     }
 
-    async fn carry_out(&mut self, batch: Vec<PendingRequest>) {
+    async fn execute_all(&mut self, batch: Vec<PendingRequest>) {
         let Err(failed) = self.transact(batch).await else { return };
         let Some(batch) = failed else { return };
         // Postgres rejected the transaction, most likely because of one show's rows. Retries each show alone, so that
@@ -118,7 +118,7 @@ impl Lane {
                         Outcome::Reply(marked) => send_reply(&self.deps, waiting, marked),
                         Outcome::Doubtful(incarnation, marked) => {
                             let (deps, own) = (self.deps.clone(), self.own.clone());
-                            tokio::spawn(once_more_if_new(deps, own, waiting, incarnation, marked));
+                            tokio::spawn(retry_if_new(deps, own, waiting, incarnation, marked));
                         }
                         Outcome::Unreadable => {}
                     }
@@ -162,8 +162,8 @@ impl Lane {
         }
         let changes: Vec<Change<'_>> = shows.iter().filter_map(|(show, of)| of.change(*show)).collect();
         let mark = connection.finish(&changes).await?;
-        self.deps.guard.saw(mark);
-        self.deps.commits.tell(changes.iter().map(|change| change.show));
+        self.deps.guard.record_position(mark);
+        self.deps.commits.notify(changes.iter().map(|change| change.show));
         if self.deps.guard.lost().is_some() {
             return Err(Failure::Unknown("the store went back in time".into()));
         }
@@ -221,7 +221,7 @@ fn send_reply(deps: &Deps, waiting: PendingRequest, marked: MarkedReply) {
 
 /// Handles a request for a show without a head. If the show is newer than the store's loss, creates the head and queues
 /// the request again; otherwise answers with `marked`.
-async fn once_more_if_new(
+async fn retry_if_new(
     deps: Deps,
     own: mpsc::WeakSender<PendingRequest>,
     waiting: PendingRequest,
@@ -243,7 +243,7 @@ async fn once_more_if_new(
         (Ok(false), _) => send_reply(&deps, waiting, marked),
         (Ok(true), None) => {}
         (Err(error), _) => {
-            tracing::warn!(%show, error = %format!("{error:#}"), "cannot tell whether the show is new");
+            tracing::warn!(%show, error = %format!("{error:#}"), "cannot determine whether the show is new");
         }
     }
 }

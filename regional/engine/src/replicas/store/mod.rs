@@ -134,7 +134,7 @@ impl ReplicaStore {
                 let _turn = self.0.fetches.acquire().await.ok()?;
                 fetch::fetch(&self.0.deps, show, ballot, after).await
             }
-            request => self.give(show, Work::Request(request)).await?.await.ok(),
+            request => self.enqueue(show, Work::Request(request)).await?.await.ok(),
         }
     }
 
@@ -145,7 +145,7 @@ impl ReplicaStore {
         request: Request,
     ) -> Option<oneshot::Receiver<MarkedReply>> {
         if !matches!(request, Request::Fetch { .. }) {
-            return self.give(show, Work::Request(request)).await;
+            return self.enqueue(show, Work::Request(request)).await;
         }
         let (sender, answer) = oneshot::channel();
         let store = self.clone();
@@ -159,7 +159,7 @@ impl ReplicaStore {
 
     /// Restores a replica that must recover (R5). Only this process's own recovery may call this.
     pub async fn restore(&self, show: ShowId, restore: Restore<Regional>) -> Option<MarkedReply> {
-        self.give(show, Work::Restore(restore)).await?.await.ok()
+        self.enqueue(show, Work::Restore(restore)).await?.await.ok()
     }
 
     /// The present head of the show's journal. `None`: this store has no journal of the show.
@@ -183,7 +183,7 @@ impl ReplicaStore {
         self.0.deps.standings.standing(show)
     }
 
-    async fn give(&self, show: ShowId, work: Work) -> Option<oneshot::Receiver<MarkedReply>> {
+    async fn enqueue(&self, show: ShowId, work: Work) -> Option<oneshot::Receiver<MarkedReply>> {
         let weight = u32::try_from(work.weight().min(QUEUE_BYTES)).ok()?;
         let room = self.0.bytes.clone().acquire_many_owned(weight).await.ok()?;
         let (answer, marked) = oneshot::channel();

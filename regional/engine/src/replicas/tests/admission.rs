@@ -31,7 +31,7 @@ async fn until_admitted(voter: &Voter, (guard, pool): &(Guard, Pool)) -> (u64, V
     }
 }
 
-async fn off(
+async fn on_blocking_thread(
     mut server: TestPostgres,
     change: impl FnOnce(&mut TestPostgres) + Send + 'static,
 ) -> TestPostgres {
@@ -48,7 +48,7 @@ async fn starting_on_an_older_store_raises_the_incarnation_first() {
     let server = tokio::task::spawn_blocking(TestPostgres::start).await.unwrap();
     server.create_migrated("eu", Schema::Regional).await;
     let (keep, kept) = std::sync::mpsc::channel();
-    let server = off(server, move |server| keep.send(server.snapshot()).unwrap()).await;
+    let server = on_blocking_thread(server, move |server| keep.send(server.snapshot()).unwrap()).await;
     let snapshot = kept.recv().unwrap();
 
     // The first process reports the store's position with its heartbeats.
@@ -88,12 +88,12 @@ async fn starting_on_an_older_store_raises_the_incarnation_first() {
     stop.cancel();
 
     // After a crash that lost nothing, the next process is admitted at once.
-    let server = off(server, TestPostgres::crash_and_restart).await;
+    let server = on_blocking_thread(server, TestPostgres::crash_and_restart).await;
     let second = process(&server);
     let (_, refusals) = until_admitted(&voter, &second).await;
     assert_eq!((refusals, second.0.incarnation()), (vec![], 0));
 
-    let server = off(server, move |server| server.restore(&snapshot)).await;
+    let server = on_blocking_thread(server, move |server| server.restore(&snapshot)).await;
     let third = process(&server);
     let (session, refusals) = until_admitted(&voter, &third).await;
     assert_eq!(refusals.len(), 1, "{refusals:?}");

@@ -101,7 +101,7 @@ impl World {
 
     /// Lets some time pass, then triggers one event that does not depend on a message: a new leader, a proposal, a
     /// timer or an unknown outcome.
-    fn stir(&mut self) {
+    fn inject_event(&mut self) {
         self.now += self.random.random_range(0..400);
         let Some(at) = (!self.leaders.is_empty()).then(|| self.random.random_range(0..self.leaders.len()))
         else {
@@ -238,7 +238,7 @@ async fn the_postgres_replica_responds_like_the_memory_replica() {
         let mut world = World::new(&server, seed).await;
         for _ in 0..STEPS {
             for _ in 0..world.random.random_range(1..5) {
-                world.stir();
+                world.inject_event();
             }
             world.deliver().await;
             world.answer();

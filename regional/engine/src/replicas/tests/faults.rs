@@ -30,7 +30,7 @@ impl Region {
     }
 
     /// Changes the server on a blocking thread, so that other tasks continue.
-    async fn off(self, change: impl FnOnce(&mut TestPostgres) + Send + 'static) -> Self {
+    async fn on_blocking_thread(self, change: impl FnOnce(&mut TestPostgres) + Send + 'static) -> Self {
         let Self { mut server, pool, guard, standings, store } = self;
         let server = tokio::task::spawn_blocking(move || {
             change(&mut server);
@@ -75,7 +75,7 @@ async fn acknowledged_writes_survive_a_crash_of_postgres() {
     let (mut region, started) = (region, Instant::now());
     for _ in 0..2 {
         tokio::time::sleep(Duration::from_millis(300)).await;
-        region = region.off(TestPostgres::crash_and_restart).await;
+        region = region.on_blocking_thread(TestPostgres::crash_and_restart).await;
     }
     // Waits until the store commits writes again.
     let (message, _) = append(some_show(), b, Mark::default(), &["after"], 0);
@@ -100,18 +100,19 @@ async fn a_rolled_back_store_does_not_respond_until_it_has_recovered() {
     assert!(region.answer(show, Request::Append(message)).await.is_some());
 
     let (keep, kept) = std::sync::mpsc::channel();
-    let region = region.off(move |server| keep.send(server.snapshot()).unwrap()).await;
+    let region = region.on_blocking_thread(move |server| keep.send(server.snapshot()).unwrap()).await;
     let snapshot = kept.recv().unwrap();
     // The restart lost nothing, so the guard ignores it.
     let (message, second) = append(show, b, first.clone(), &["lost"], 1);
-    let marked = until_told(&region.store, show, Request::Append(message)).await;
+    let marked = until_answered(&region.store, show, Request::Append(message)).await;
     assert_eq!(marked.reply.answer, Answer::Appended { upto: 2, sent: 7 });
     let prepare = Request::Prepare { ballot: ballot(1, 9, 1) };
     assert!(region.answer(later_show, prepare.clone()).await.is_some());
-    let heard = until_told(&region.store, show, Request::Prepare { ballot: ballot(1, 5, 1) }).await.mark;
+    let last_mark =
+        until_answered(&region.store, show, Request::Prepare { ballot: ballot(1, 5, 1) }).await.mark;
     assert_eq!(region.guard.lost(), None);
 
-    let region = region.off(move |server| server.restore(&snapshot)).await;
+    let region = region.on_blocking_thread(move |server| server.restore(&snapshot)).await;
     // This ballot is below the lost promise. Without R5 the store would promise it.
     let below = Request::Prepare { ballot: ballot(1, 2, 1) };
     assert_eq!(region.answer(show, below.clone()).await, None);
@@ -123,7 +124,7 @@ async fn a_rolled_back_store_does_not_respond_until_it_has_recovered() {
     // A new process knows no position yet, and detects the loss by the position that another process reports.
     let fresh = Guard::default();
     let pool = migrations::pool_with(&region.server.url("region"), 8, Some(fresh.hook())).unwrap();
-    assert!(fresh.check(&pool, Some(heard)).await.is_err());
+    assert!(fresh.check(&pool, Some(last_mark)).await.is_err());
     assert!(fresh.lost().is_some());
 
     // The registry has begun a new incarnation of the store.
@@ -254,7 +255,7 @@ async fn an_archived_show_is_refused_permanently() {
     }
 }
 
-async fn until_told(store: &ReplicaStore, show: ShowId, request: Request) -> MarkedReply {
+async fn until_answered(store: &ReplicaStore, show: ShowId, request: Request) -> MarkedReply {
     let deadline = Instant::now() + PATIENCE;
     loop {
         if let Some(marked) = store.execute(show, request.clone()).await {

@@ -68,7 +68,7 @@ impl Port {
 }
 
 fn hello(from: &str, to: &str) -> Hello {
-    Hello { from: region(from), to: region(to), session: 7, heard: None }
+    Hello { from: region(from), to: region(to), session: 7, known_position: None }
 }
 
 fn some_show() -> ShowId {
@@ -181,14 +181,15 @@ async fn a_higher_store_position_reported_by_a_peer_is_trusted() {
     sending.send(vec![(show, Request::Prepare { ballot: ballot(1, 1, 1) })]).await.unwrap();
     receiving.next().await.unwrap();
     let known = receiving.store.unwrap();
-    assert!(port.with(Hello { heard: Some(known), ..hello("us", "eu") }).await.is_ok());
+    assert!(port.with(Hello { known_position: Some(known), ..hello("us", "eu") }).await.is_ok());
     // A higher position from another incarnation proves nothing.
     let mark = guard::StoreMark { flushed: known.mark.flushed + (1 << 30), ..known.mark };
     let other = Some(ReportedPosition { incarnation: 5, mark });
-    assert!(port.with(Hello { heard: other, ..hello("us", "eu") }).await.is_ok());
+    assert!(port.with(Hello { known_position: other, ..hello("us", "eu") }).await.is_ok());
     assert_eq!(port.store.guard().lost(), None);
     let further = Some(ReportedPosition { incarnation: 0, mark });
-    let error = port.with(Hello { heard: further, ..hello("us", "eu") }).await.map(drop).unwrap_err();
+    let error =
+        port.with(Hello { known_position: further, ..hello("us", "eu") }).await.map(drop).unwrap_err();
     assert_eq!(code(&error), Code::Unavailable);
     assert!(port.store.guard().lost().is_some());
     assert_eq!(port.store.execute(show, Request::Prepare { ballot: ballot(1, 2, 1) }).await, None);

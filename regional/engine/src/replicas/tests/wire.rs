@@ -96,8 +96,8 @@ fn malformed_messages_are_rejected() {
 #[test]
 fn a_hello_of_another_version_is_refused() {
     let mark = guard::StoreMark { system: 1, timeline: 2, flushed: 3 };
-    let heard = Some(ReportedPosition { incarnation: 4, mark });
-    let hello = Hello { from: region("eu"), to: region("us"), session: 5, heard };
+    let known_position = Some(ReportedPosition { incarnation: 4, mark });
+    let hello = Hello { from: region("eu"), to: region("us"), session: 5, known_position };
     let message = proto::Hello::from(hello.clone());
     assert_eq!(Hello::try_from(message.clone()), Ok(hello));
     assert!(Hello::try_from(proto::Hello { version: wire::VERSION + 1, ..message.clone() }).is_err());

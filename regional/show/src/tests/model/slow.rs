@@ -983,7 +983,7 @@ impl Slow {
                     let booking = self.booking(change.reservation);
                     (booking.seats.clone(), booking.origin)
                 };
-                self.let_go(&old, now);
+                self.release_seats(&old, now);
                 self.hold_seats(change.reservation, &lines, origin, now);
                 let booking = self.booking(change.reservation);
                 booking.seats = lines;
@@ -1042,7 +1042,7 @@ impl Slow {
                     let lines = std::mem::take(&mut booking.seats);
                     booking.lost.extend(lines.clone());
                     if before {
-                        self.let_go(&lines, now);
+                        self.release_seats(&lines, now);
                     }
                 }
             }
@@ -1092,7 +1092,7 @@ impl Slow {
                     booking.status = ReservationStatus::Expired;
                     let lines = std::mem::take(&mut booking.seats);
                     booking.lost.extend(lines.clone());
-                    self.let_go(&lines, now);
+                    self.release_seats(&lines, now);
                 }
             }
             Command::Block { seats, .. } => {
@@ -1145,7 +1145,7 @@ impl Slow {
         }
     }
 
-    fn let_go(&mut self, lines: &[Line], now: Timestamp) {
+    fn release_seats(&mut self, lines: &[Line], now: Timestamp) {
         for (name, ..) in lines {
             self.seats.insert(name.clone(), SeatNow { status: SeatStatus::Free, owner: None });
             if let Some(turn) = self.turns.get_mut(name).and_then(|turns| turns.last_mut()) {
@@ -1297,7 +1297,7 @@ impl Slow {
         if booking.seats.is_empty() {
             booking.status = ReservationStatus::Canceled;
         }
-        self.let_go(lines, now);
+        self.release_seats(lines, now);
     }
 
     fn cancels_the_rest(&mut self, limit: usize, events: &[Event], now: Timestamp) -> Result<(), String> {
