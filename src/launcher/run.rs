@@ -74,11 +74,6 @@ impl Run {
     pub fn account(&self, role: &str) -> Option<&Account> {
         self.accounts.iter().find(|a| a.role == role)
     }
-
-    /// The account with this role in this region.
-    pub fn account_in(&self, role: &str, region: &str) -> Option<&Account> {
-        self.accounts.iter().find(|a| a.role == role && a.region.as_deref() == Some(region))
-    }
 }
 
 #[cfg(test)]
