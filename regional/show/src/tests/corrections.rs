@@ -91,7 +91,7 @@ fn new_prices_apply_only_to_later_sales() {
     assert_eq!(stage.reservation(held).total_minor(), 700 + 3_000);
     stage.start_payment(held, Method::Cash).unwrap();
     stage.cancel(paid, None, false).unwrap();
-    assert_eq!(stage.show.payments[&payment].refunded, 1_500, "what was paid goes back");
+    assert_eq!(stage.show.payments[&payment].refunded, 1_500, "the price paid is refunded");
 }
 
 #[test]
