@@ -28,7 +28,7 @@ use jiff::Timestamp;
 use show::{CommandRecord, Show};
 use tokio_util::sync::CancellationToken;
 
-use crate::audit::{self, PositionedRecord};
+use crate::audit::PositionedRecord;
 use crate::metrics::Metrics;
 pub use queue::ProjectionQueue;
 use queue::{Pending, Touched};
