@@ -97,9 +97,15 @@ impl RegionLine {
     }
 }
 
-/// Parses JSON that Postgres can store: its text cannot contain NUL.
+/// Parses JSON and replaces NUL, which Postgres cannot store. Staff write some of these texts, so rejecting the line would
+/// let them act without a record.
 fn json(text: &str) -> Option<Value> {
-    (text.len() <= MAX_JSON_BYTES && !text.contains("\\u0000")).then(|| serde_json::from_str(text).ok())?
+    if text.len() > MAX_JSON_BYTES {
+        return None;
+    }
+    // After an escaped backslash, `u0000` is ordinary text.
+    let parts: Vec<String> = text.split(r"\\").map(|part| part.replace(r"\u0000", " ")).collect();
+    serde_json::from_str(&parts.join(r"\\")).ok()
 }
 
 /// Returns how many of the lines were new.
@@ -146,6 +152,14 @@ mod tests {
     }
 
     #[test]
+    fn no_reason_keeps_a_line_out_of_the_log() {
+        for (written, stored) in [("a\0b", "a b"), (r"a\u0000b", r"a\u0000b"), ("\\\0", "\\ ")] {
+            let after = serde_json::json!({ "reason": written }).to_string();
+            assert_eq!(RegionLine::parse(Line { after, ..line() }).unwrap().after.unwrap()["reason"], stored);
+        }
+    }
+
+    #[test]
     fn lines_that_the_table_cannot_store_are_invalid() {
         assert!(RegionLine::parse(line()).is_some());
         assert!(RegionLine::parse(Line { actor: String::new(), address: String::new(), ..line() }).is_some());
@@ -158,7 +172,6 @@ mod tests {
             Line { action: "a\0b".into(), ..line() },
             Line { target: long, ..line() },
             Line { before: "{".into(), ..line() },
-            Line { after: r#"{"reason":"a\u0000b"}"#.into(), ..line() },
             Line { address: "somewhere".into(), ..line() },
             Line { region: "E U".into(), ..line() },
         ] {

@@ -151,8 +151,8 @@ pub(super) async fn refund_manually(
     RequiredIdempotencyKey(key): RequiredIdempotencyKey,
     Json(body): Json<NewManualRefund>,
 ) -> Result<Response, ErrorResponse> {
-    let reason = body.reason.trim();
-    if !(1..=500).contains(&reason.chars().count()) {
+    let reason = &common::text::clean(&body.reason);
+    if !common::text::is_within(&body.reason, 500) {
         return Err(Problem::invalid("reason", "must be 1 to 500 characters").into());
     }
     let by = authorized.user();
@@ -239,7 +239,7 @@ async fn refund_stray(
     let settle =
         "UPDATE stray_charges SET refunded_at = now(), refund_key = $3 WHERE show_id = $1 AND own = $2";
     transaction.execute(settle, &[&show, &own, &key]).await.map_err(db_failed)?;
-    let after = json!({ "amount": money(amount), "reason": body.reason.trim() });
+    let after = json!({ "amount": money(amount), "reason": common::text::clean(&body.reason) });
     audit::put(&transaction, &[line.after(after)]).await.map_err(db_failed)?;
     transaction.commit().await.map_err(db_failed)?;
     app.audit_sender.wake();
