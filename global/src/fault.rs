@@ -51,7 +51,10 @@ impl Fault {
                 Some(code) if code.starts_with("57") || code.starts_with("53") => {
                     unreachable_database(&error)
                 }
-                _ => Problem::internal(DbErrorText(&error)),
+                _ => match migrations::unrepresentable_value(&error) {
+                    Some(message) => Problem::invalid("request", message),
+                    None => Problem::internal(DbErrorText(&error)),
+                },
             },
         }
     }

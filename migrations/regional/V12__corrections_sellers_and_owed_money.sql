@@ -38,3 +38,13 @@ CREATE TABLE stray_charges (
 -- Reports of takings find money by the time at which it was paid or went back.
 CREATE INDEX payments_by_settlement ON payments (settled_at);
 CREATE INDEX refunds_by_time ON refunds (created_at);
+
+-- The encrypted name, phone number and metadata of a reservation.
+ALTER TABLE reservations ADD COLUMN details text;
+
+-- The time of the last change, from the journal. Rows that an older program writes get the time of writing, which is
+-- later: an export may read such a row once more, but misses no change.
+ALTER TABLE reservations ADD COLUMN updated_at timestamptz NOT NULL DEFAULT now();
+ALTER TABLE payments ADD COLUMN updated_at timestamptz NOT NULL DEFAULT now();
+CREATE INDEX reservations_by_change ON reservations (updated_at);
+CREATE INDEX payments_by_change ON payments (updated_at);

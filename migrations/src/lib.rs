@@ -175,3 +175,16 @@ pub fn export_connections(pool: &Pool) {
         }
     });
 }
+
+/// Why Postgres rejected a value that is valid in Rust, such as NUL in a text or a time before 4713 BC. Only requests
+/// contain such values, so this is no error of the service.
+pub fn unrepresentable_value(error: &tokio_postgres::Error) -> Option<&'static str> {
+    use tokio_postgres::error::SqlState;
+    match *error.code()? {
+        SqlState::DATETIME_FIELD_OVERFLOW => Some("contains a date or time that is out of range"),
+        SqlState::CHARACTER_NOT_IN_REPERTOIRE | SqlState::UNTRANSLATABLE_CHARACTER => {
+            Some("contains a NUL character")
+        }
+        _ => None,
+    }
+}

@@ -187,7 +187,11 @@ impl App {
     }
 }
 
-/// A database error inside a handler. It is logged, and the response does not contain it.
-pub fn db_failed(error: impl std::fmt::Display) -> Problem {
-    Problem::internal(error)
+/// A database error inside a handler. Unless the request caused it, it is logged, and the response does not contain it.
+pub fn db_failed(error: impl std::fmt::Display + 'static) -> Problem {
+    let postgres = (&error as &dyn std::any::Any).downcast_ref();
+    match postgres.and_then(migrations::unrepresentable_value) {
+        Some(message) => Problem::invalid("request", message),
+        None => Problem::internal(error),
+    }
 }

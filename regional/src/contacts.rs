@@ -1,5 +1,5 @@
 //! Encrypts the contacts of reservations before they enter a show's journal, and decrypts them for responses and
-//! notices.
+//! notices. A contact has two parts, which are encrypted alike: the address and the [`Details`].
 //!
 //! Invariant: outside this file no journal entry, table or file of this region contains an address in plain text. A
 //! customer's address is encrypted under the key of the account, which this region receives with each request and
@@ -15,11 +15,12 @@ use common::personal::{Month, MonthKeys};
 use common::proto::feed::GetPersonKeysRequest;
 use common::proto::feed::feed_client::FeedClient;
 use common::seal::SealingKey;
-use common::{Problem, ReservationId, UserId};
+use common::{Problem, ReservationId, ShowId, UserId};
 use jiff::Timestamp;
 use show::{Contact, ContactDigest};
 use tonic::transport::Channel;
 
+use crate::reservations::details::Details;
 use crate::reservations::view::ReservationView;
 
 /// The first byte of an encrypted contact.
@@ -63,6 +64,10 @@ fn context(reservation: ReservationId) -> String {
     format!("contact of {reservation}")
 }
 
+fn details_context(reservation: ReservationId) -> String {
+    format!("details of {reservation}")
+}
+
 /// The key for contacts of people without an account.
 fn for_guests(month: &SealingKey) -> SealingKey {
     SealingKey::from_bytes(month.derive("contacts without an account", b""))
@@ -77,15 +82,41 @@ fn encrypt(
     starts_at: Timestamp,
     own: Option<&SealingKey>,
 ) -> Option<Contact> {
+    let compared = address.to_ascii_lowercase();
+    seal(months, address, &compared, &context(reservation), reservation.show(), starts_at, own)
+}
+
+/// Like [`encrypt`], for the name, phone number and metadata.
+fn encrypt_details(
+    months: &MonthKeys,
+    details: &Details,
+    reservation: ReservationId,
+    starts_at: Timestamp,
+    own: Option<&SealingKey>,
+) -> Option<Contact> {
+    let json = serde_json::to_string(details).expect("plain data");
+    seal(months, &json, &json, &details_context(reservation), reservation.show(), starts_at, own)
+}
+
+/// Encrypts `text`, and adds the digest of `compared`.
+fn seal(
+    months: &MonthKeys,
+    text: &str,
+    compared: &str,
+    context: &str,
+    show: ShowId,
+    starts_at: Timestamp,
+    own: Option<&SealingKey>,
+) -> Option<Contact> {
     let (month, key) = months.near(Month::of(starts_at))?;
-    let input = [reservation.show().0.as_bytes(), address.to_ascii_lowercase().as_bytes()].concat();
+    let input = [show.0.as_bytes(), compared.as_bytes()].concat();
     let mut digest = [0; ContactDigest::BYTES];
     digest.copy_from_slice(&key.derive("contacts are counted", &input)[..ContactDigest::BYTES]);
     let (mut sealed, key) = match own {
         Some(own) => (vec![UNDER_ACCOUNT], own.clone()),
         None => ([&[UNDER_MONTH], &month.0.to_be_bytes()[..]].concat(), for_guests(&key)),
     };
-    sealed.extend(key.seal(&context(reservation), address.as_bytes()));
+    sealed.extend(key.seal(context, text.as_bytes()));
     Some(Contact::new(digest, &sealed))
 }
 
@@ -103,26 +134,36 @@ fn open(key: &SealingKey, reservation: ReservationId, sealed: &[u8]) -> Option<S
     String::from_utf8(key.open(&context(reservation), sealed).ok()?).ok()
 }
 
+fn open_details(key: &SealingKey, reservation: ReservationId, sealed: &[u8]) -> Option<Details> {
+    serde_json::from_slice(&key.open(&details_context(reservation), sealed).ok()?).ok()
+}
+
 impl Contacts {
     pub fn new(months: MonthKeys, global: Channel) -> Self {
         Self { months, global }
     }
 
-    /// Encrypts a contact for the journal. `customer`: the caller, if the reservation is their own; `None` if it
+    /// Encrypts both parts for the journal. `customer`: the caller, if the reservation is their own; `None` if it
     /// belongs to a person without an account. 503 if the key is unavailable: an address is never stored in plain
     /// text.
     pub async fn encrypt(
         &self,
-        address: &str,
+        address: Option<&str>,
+        details: Option<&Details>,
         reservation: ReservationId,
         starts_at: Timestamp,
         customer: Option<&Actor>,
-    ) -> Result<Contact, Problem> {
+    ) -> Result<(Option<Contact>, Option<Contact>), Problem> {
         let own = match customer {
             Some(actor) => Some(self.key_of(actor).await.ok_or_else(no_key)?),
             None => None,
         };
-        encrypt(&self.months, address, reservation, starts_at, own.as_ref()).ok_or_else(no_key)
+        let (months, own) = (&self.months, own.as_ref());
+        let address =
+            address.map(|address| encrypt(months, address, reservation, starts_at, own).ok_or_else(no_key));
+        let details = details
+            .map(|details| encrypt_details(months, details, reservation, starts_at, own).ok_or_else(no_key));
+        Ok((address.transpose()?, details.transpose()?))
     }
 
     /// Encrypts a contact that staff corrected, under the key of the customer's account if there is one.
@@ -154,23 +195,35 @@ impl Contacts {
         {
             keys.insert(actor.user(), key);
         }
-        let sealed_for = |view: &ReservationView| match view.sealed.as_ref().map(EncryptedContact::from) {
-            Some(EncryptedContact::Account(_)) => view.customer_id,
-            _ => None,
+        let sealed_for = |view: &ReservationView| {
+            let mut parts = view.sealed.iter().chain(&view.sealed_details).map(EncryptedContact::from);
+            view.customer_id.filter(|_| parts.any(|part| matches!(part, EncryptedContact::Account(_))))
         };
         let lacking: BTreeSet<UserId> =
             views.iter().filter_map(sealed_for).filter(|user| !keys.contains_key(user)).collect();
         keys.extend(self.request_keys(&lacking).await);
         for view in views {
-            view.contact_email = match view.sealed.as_ref().map(EncryptedContact::from) {
-                Some(EncryptedContact::Account(sealed)) => {
-                    view.customer_id.and_then(|user| open(keys.get(&user)?, view.id, sealed))
-                }
-                Some(EncryptedContact::Month(month, sealed)) => {
-                    self.months.of(month).and_then(|key| open(&for_guests(&key), view.id, sealed))
-                }
-                Some(EncryptedContact::Unknown) | None => None,
-            };
+            let own = view.customer_id.and_then(|user| keys.get(&user));
+            view.contact_email =
+                self.key_for(view.sealed.as_ref(), own).and_then(|(key, sealed)| open(&key, view.id, sealed));
+            let details = self
+                .key_for(view.sealed_details.as_ref(), own)
+                .and_then(|(key, sealed)| open_details(&key, view.id, sealed));
+            let Details { name, phone, metadata } = details.unwrap_or_default();
+            (view.contact_name, view.contact_phone, view.metadata) = (name, phone, metadata);
+        }
+    }
+
+    /// The key that decrypts a contact, and the ciphertext. `own`: the key of the customer's account.
+    fn key_for<'a>(
+        &self,
+        contact: Option<&'a Contact>,
+        own: Option<&SealingKey>,
+    ) -> Option<(SealingKey, &'a [u8])> {
+        match EncryptedContact::from(contact?) {
+            EncryptedContact::Account(sealed) => Some((own?.clone(), sealed)),
+            EncryptedContact::Month(month, sealed) => Some((for_guests(&self.months.of(month)?), sealed)),
+            EncryptedContact::Unknown => None,
         }
     }
 
@@ -238,7 +291,6 @@ fn no_key() -> Problem {
 
 #[cfg(test)]
 mod tests {
-    use common::ShowId;
     use common::proto::feed;
 
     use super::*;

@@ -12,6 +12,7 @@ pub mod cinemas;
 mod commands;
 pub mod config;
 mod contacts;
+mod document;
 pub mod global_feed;
 pub mod halls;
 pub mod metrics;
@@ -93,6 +94,8 @@ fn router(app: &App) -> anyhow::Result<(Router, OpenApi)> {
     let (router, mut document) =
         guarded(routes, app.authority().clone(), permissions).map_err(anyhow::Error::msg)?;
     document_archived_shows(&mut document);
+    document::split_ticket_formats(&mut document)?;
+    document::split_new_reservation(&mut document)?;
     Ok((router.with_state(app.clone()), document))
 }
 

@@ -38,7 +38,12 @@ pub async fn walk(world: Arc<World>) {
     let manager = world.staff("manager", Some("eu")).await;
 
     step("reserves, pays, cancels; staff reserve for a guest");
-    let (paid, _) = fixtures::buy(&person.client, &at_eu.id, &["A1"]).await;
+    let mut body = adults(&["A1"]);
+    (body["contact_name"], body["metadata"]) =
+        (json!(personal_data.name), json!({"login": personal_data.username}));
+    let paid = person.client.post_once(&format!("/v1/shows/{}/reservations", at_eu.id), body).await.ok(201);
+    assert_eq!(paid["contact_name"], personal_data.name);
+    assert_eq!(fixtures::pay(&person.client, &paid, "tok_ok").await.ok(201)["status"], "completed");
     let id = text(&paid, "id");
     let canceled = fixtures::reserve(&person.client, &at_us.id, &["A1"]).await;
     let cancel = format!("/v1/reservations/{}/cancel", text(&canceled, "id"));
@@ -101,6 +106,7 @@ pub async fn walk(world: Arc<World>) {
         (&Value::Null, &json!(person.id)),
         "{shown}"
     );
+    assert_eq!((&shown["contact_name"], &shown["metadata"]), (&Value::Null, &json!({})), "{shown}");
     assert_eq!(listed(&manager, &of_show, &id).await["contact_email"], Value::Null);
     assert_eq!(bookkeeping(&manager, &manager, &at_eu.id, &id).await, before);
     let back = manager.post_once(&format!("/v1/reservations/{id}/cancel"), json!({})).await.ok(200);
@@ -159,11 +165,13 @@ async fn listed(client: &Client, path: &str, id: &str) -> Value {
     occurrences.unwrap_or_else(|| panic!("{id} is not in {page}"))
 }
 
-/// Everything that the deletion must not change: the reservation without its contact address, its payments, and the
+/// Everything that the deletion must not change: the reservation without its personal data, its payments, and the
 /// number of seats with each status.
 async fn bookkeeping(client: &Client, staff: &Client, show: &str, id: &str) -> Value {
     let mut reservation = fixtures::reservation_now(client, id).await;
-    reservation.as_object_mut().unwrap().remove("contact_email");
+    for personal in ["contact_email", "contact_name", "metadata"] {
+        reservation.as_object_mut().unwrap().remove(personal);
+    }
     json!([reservation, fixtures::payments_of(client, id).await, fixtures::seat_counts(staff, show).await])
 }
 

@@ -21,7 +21,7 @@ pub async fn walk(world: Arc<World>) {
 }
 
 /// Creates a film, a cinema, a hall and a show as the admin, since there is no demo data. Returns the show's id.
-async fn opens_a_cinema(world: &World, region: &str) -> String {
+pub async fn opens_a_cinema(world: &World, region: &str) -> String {
     step("the admin adds a film, a cinema, a hall and a show");
     let admin = world.staff("admin", None).await;
     let film =

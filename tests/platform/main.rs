@@ -1,6 +1,7 @@
 //! End-to-end tests of whole platforms, through their public interfaces. One test starts three regions with the
 //! launcher that `marquee up` uses and runs the journeys (test scenarios) in order; another starts a single region
-//! whose reservations expire within seconds; a third searches the logs of a region for secrets.
+//! whose reservations expire within seconds; a third searches the logs of a region for secrets; a fourth uses a region as
+//! integrators do, with the examples of the API document and with generated clients.
 //!
 //! - `E2E_JOURNEYS=tokens,roles` runs only these journeys.
 //! - `E2E_SEED=n` repeats the random choices of an earlier run.
@@ -18,9 +19,11 @@ mod browser;
 mod catalogue;
 mod check_in;
 mod client;
+mod clients;
 mod contention;
 mod contract;
 mod erasure;
+mod examples;
 mod expiry;
 mod fixtures;
 mod given_up;
@@ -210,6 +213,24 @@ async fn one_region_without_secrets_in_logs() {
     }
     let folder = DataFolder::new("logs");
     logs::walk(&folder.path).await;
+}
+
+/// The examples create accounts and cinemas with fixed names, so they need a new platform even with `E2E_KEEP`.
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+async fn one_region_for_integrators() {
+    let _lock = PLATFORM_LOCK.lock().await;
+    if std::env::var("E2E_JOURNEYS").is_ok_and(|selected| !selected.split(',').any(|w| w == "integrators")) {
+        return;
+    }
+    let folder = tempfile::Builder::new().prefix("marquee-test-").tempdir().unwrap();
+    let world = Arc::new(start(options(&["eu"], folder.path(), false, None), seed()).await);
+    let examples = tokio::spawn(examples::walk(world.clone())).await;
+    let result = examples.and(tokio::spawn(clients::walk(world.clone())).await);
+    if result.is_err() {
+        print_error_logs(folder.path());
+    }
+    stop(&world).await;
+    assert!(result.is_ok(), "a journey failed (seed {}); see the panic above", world.seed);
 }
 
 /// Prints the errors that the services logged, since the logs are removed with the data folder.

@@ -62,7 +62,8 @@ enum RegionResult<P> {
     Missing,
 }
 
-/// The caller's reservations in all regions, newest first. Staff may look one up by its reference.
+/// The caller's reservations in all regions, newest first. With a filter, staff get all reservations of their regions'
+/// cinemas.
 #[utoipa::path(
     get,
     path = "/v1/reservations",
@@ -71,7 +72,6 @@ enum RegionResult<P> {
     params(
         Paging,
         ("region" = Option<RegionName>, Query, description = "Return only the items of this region"),
-        ("reference" = Option<String>, Query, description = "The reservation with this reference"),
     ),
     responses(
         (status = 200, description = "From every region that answered", body = PageOfAllRegions),

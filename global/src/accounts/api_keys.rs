@@ -81,6 +81,7 @@ pub async fn find_by_secret(
 
 #[derive(Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(examples(json!({"name": "Nightly export", "roles": [{"role": "employee", "region": "eu"}]})))]
 pub struct NewApiKey {
     /// What the key is for.
     #[schema(example = "Nightly export", min_length = 1, max_length = 100)]

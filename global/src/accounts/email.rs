@@ -19,6 +19,7 @@ use crate::message_limits::{self, Channel};
 
 #[derive(Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(examples(json!({"token": "from-the-mail"})))]
 pub struct VerifyEmail {
     /// The token from the mail.
     pub token: String,

@@ -41,6 +41,7 @@ pub async fn get(State(app): State<App>, authorized: Authorized, conditions: Con
 /// Absent fields stay unchanged.
 #[derive(Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(examples(json!({"phone": "+4930123456", "sms": true, "current_password": "a seat in row F"})))]
 pub struct ChangeMe {
     #[schema(max_length = 254)]
     pub email: Option<String>,
@@ -224,6 +225,7 @@ pub async fn update(
 /// minutes.
 #[derive(Default, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(examples(json!({"current_password": "a seat in row F"})))]
 pub struct DeleteMe {
     pub current_password: Option<String>,
 }

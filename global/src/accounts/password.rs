@@ -18,6 +18,7 @@ use crate::mail::outbox::{self, Kind};
 
 #[derive(Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(examples(json!({"current_password": "a seat in row F", "new_password": "a long and quiet evening"})))]
 pub struct ChangePassword {
     pub current_password: String,
     #[schema(min_length = 10, max_length = 256)]

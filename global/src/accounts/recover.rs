@@ -57,6 +57,7 @@ pub async fn forgot(
 
 #[derive(Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(examples(json!({"token": "from-the-mail", "password": "a seat in row F"})))]
 pub struct ResetPassword {
     /// The token from the mail.
     pub token: String,

@@ -32,6 +32,7 @@ use crate::throttle::{Attempt, RetryAfter};
 /// authentication.
 #[derive(Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(examples(json!({"grant_type": "password", "username": "ann", "password": "a seat in row F"})))]
 pub struct TokenRequest {
     #[schema(example = "password")]
     pub grant_type: String,

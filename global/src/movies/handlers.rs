@@ -23,6 +23,9 @@ use crate::feed;
 /// Absent and `null` fields are unknown.
 #[derive(Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(examples(json!({
+    "title": "The Last Reel", "release_date": "2026-03-15", "runtime_min": 112, "genre": "Drama", "cast": ["Ann Example"]
+})))]
 pub struct NewMovie {
     #[schema(example = "Following", min_length = 1, max_length = 300)]
     pub title: String,
@@ -119,6 +122,7 @@ fn present<'de, D: Deserializer<'de>, T: Deserialize<'de>>(d: D) -> std::result:
 /// Absent fields stay unchanged; `null` makes a field unknown.
 #[derive(Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(examples(json!({"rating": "PG-13"})))]
 pub struct ChangeMovie {
     #[schema(min_length = 1, max_length = 300, nullable = false)]
     #[serde(default, deserialize_with = "present")]

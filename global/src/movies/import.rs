@@ -204,7 +204,9 @@ impl ImportBody {
 /// the file or the `charset` of the content type names, else in the one that is detected. Dates may have any form with a
 /// single meaning; `03/04/2026` has two and is rejected.
 #[utoipa::path(post, path = "/v1/movies/import", tag = "movies", operation_id = "import_movies",
-    request_body(content((String = "text/csv"), (serde_json::Value = "application/x-ndjson"))),
+    request_body(content(
+        (String = "text/csv", example = "title,release_date,runtime_min\nThe Night Train,2026-03-15,112\n"),
+        (serde_json::Value = "application/x-ndjson", example = "{\"title\": \"The Early Ferry\", \"runtime_min\": 95}\n"))),
     responses(
         (status = 200, description = "The result of each row", body = ImportReport),
         (status = 422, description = "`unknown-encoding`; or no line names the columns", body = ProblemDetails,

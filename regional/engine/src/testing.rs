@@ -147,6 +147,7 @@ pub fn reserve_seat(show: ShowId, seat: &str, key: Option<[u8; 16]>) -> CommandR
         reference: "R".into(),
         customer: Some(UserId::new()),
         contact: None,
+        details: None,
         wish: Wish::Seats(vec![(seat.to_owned(), None)]),
         origin: None,
         by_staff: false,

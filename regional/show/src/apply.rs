@@ -61,6 +61,7 @@ impl Show {
     pub fn apply_group(&mut self, seq: u64, index: usize, group: &CommandRecord) -> Result<(), String> {
         for event in &group.events {
             self.event(event, group).map_err(|why| format!("entry {seq}: {why}"))?;
+            self.record_change(event, group.at.into());
         }
         let index = u32::try_from(index).map_err(|_| "an entry has too many groups")?;
         if let Some(key) = group.key {
@@ -472,7 +473,7 @@ impl Show {
     ) -> Result<(), String> {
         let payment = self.payments.slot(&payment).ok_or_else(|| format!("there is no payment {payment}"))?;
         let (reason, status, at) = (reason.into(), RefundStatus::Pending, at.into());
-        self.refunds.insert(Refund { own: id.own(), payment, amount, reason, status, at });
+        self.refunds.insert(Refund { own: id.own(), payment, amount, reason, status, at, updated_at: at });
         self.add_refunded(payment, amount);
         self.payments[payment].cap_owed();
         Ok(())
@@ -549,6 +550,7 @@ impl Reservation {
             reference,
             customer,
             contact,
+            details,
             seats: _,
             expires_at,
             held_since,
@@ -564,10 +566,12 @@ impl Reservation {
             customer: *customer,
             seller: group.by.filter(|_| customer.is_none()).map(Box::new),
             contact: contact.clone(),
+            details: details.clone(),
             seats: lines,
             given_up: ThinVec::new(),
             status: ReservationStatus::Reserved,
             created_at: group.at.into(),
+            updated_at: group.at.into(),
             expires_at: (*expires_at).into(),
             held_since: held_since.unwrap_or(group.at).into(),
             origin: origin.map(|origin| origin.0.to_ne_bytes()),

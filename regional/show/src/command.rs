@@ -114,6 +114,8 @@ pub struct Reserve {
     pub reference: String,
     pub customer: Option<UserId>,
     pub contact: Option<Contact>,
+    /// The sealed name, phone number and metadata.
+    pub details: Option<Contact>,
     pub wish: Wish,
     /// A digest of the client's address, if that address identifies the client.
     pub origin: Option<Origin>,

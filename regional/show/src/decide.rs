@@ -151,6 +151,7 @@ fn reserve(
         reference: command.reference.clone(),
         customer: command.customer,
         contact: command.contact.clone(),
+        details: command.details.clone(),
         seats,
         expires_at: now + show.plan.hold(),
         held_since,

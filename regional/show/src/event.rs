@@ -114,6 +114,9 @@ written_and_read! {
             /// Named `contact` in entries from before contacts were sealed.
             #[serde(default, rename = "sealed", alias = "contact", skip_serializing_if = "Option::is_none")]
             contact: Option<Contact>,
+            /// The sealed name, phone number and metadata.
+            #[serde(default, skip_serializing_if = "Option::is_none")]
+            details: Option<Contact>,
             seats: Vec<SeatLine>,
             expires_at: Timestamp,
             /// Since when this buyer has held seats without paying, if earlier than this reservation.

@@ -9,6 +9,7 @@
 mod apply;
 mod best;
 mod buyers;
+mod change_times;
 mod command;
 mod contact;
 mod corrections;

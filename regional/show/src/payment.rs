@@ -50,6 +50,7 @@ pub struct Payment {
     /// What the customer got or will get back: refunds that have not failed, and manual refunds. In minor units.
     pub refunded: i64,
     pub started_at: Moment,
+    pub updated_at: Moment,
     pub settled_at: Option<Moment>,
     /// Most settled payments have none.
     pub(super) details: Option<Box<Details>>,
@@ -105,6 +106,7 @@ impl Payment {
             amount,
             refunded: 0,
             started_at: at.into(),
+            updated_at: at.into(),
             settled_at: None,
             details: None,
         }
@@ -210,6 +212,7 @@ pub struct Refund {
     pub reason: Box<str>,
     pub status: RefundStatus,
     pub at: Moment,
+    pub updated_at: Moment,
 }
 
 impl Named for Refund {

@@ -116,6 +116,8 @@ pub struct Reservation {
     /// The account that sold the seats to a guest. Boxed, because most reservations have none.
     pub(super) seller: Option<Box<UserId>>,
     pub contact: Option<Contact>,
+    /// The sealed name, phone number and metadata.
+    pub details: Option<Contact>,
     /// The seats that the reservation holds now; empty after its end.
     pub seats: ThinVec<Line>,
     /// The seats that it held last, and those that were paid and then canceled. They are shown after the
@@ -123,6 +125,7 @@ pub struct Reservation {
     pub given_up: ThinVec<Line>,
     pub status: ReservationStatus,
     pub created_at: Moment,
+    pub updated_at: Moment,
     pub expires_at: Moment,
     /// Since when the buyer has held seats without paying. Earlier than `created_at` if holds followed each other.
     pub held_since: Moment,

@@ -173,7 +173,16 @@ impl Stage {
         let Wanted { wish, customer, contact, origin, staff } = wanted;
         let reference = "REF".to_owned();
         let by_staff = staff.is_some();
-        let command = Command::Reserve(Reserve { id, reference, customer, contact, wish, origin, by_staff });
+        let command = Command::Reserve(Reserve {
+            id,
+            reference,
+            customer,
+            contact,
+            details: None,
+            wish,
+            origin,
+            by_staff,
+        });
         refused(self.ask(CommandRequest { command, by: staff, key: None, trace: None, from: None }))
             .map(|()| id)
     }

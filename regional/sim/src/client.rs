@@ -249,6 +249,7 @@ impl World {
                 reference: "P".into(),
                 customer: Some(user),
                 contact: None,
+                details: None,
                 wish: Wish::Best { count: 1, kind: None, category: None },
                 origin: None,
                 by_staff: true,

@@ -71,7 +71,16 @@ impl World {
             let contact = guest.then(|| Contact::counted(&format!("{}@example.org", world.chance.below(40))));
             let customer = (!guest).then_some(user);
             let origin = Some(Origin(1));
-            Command::Reserve(Reserve { id, reference: "R".into(), customer, contact, wish, origin, by_staff })
+            Command::Reserve(Reserve {
+                id,
+                reference: "R".into(),
+                customer,
+                contact,
+                details: None,
+                wish,
+                origin,
+                by_staff,
+            })
         };
         Some(match self.chance.weighed(&WANTS)? {
             Want::Read => ("read", None),

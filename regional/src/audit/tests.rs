@@ -217,6 +217,7 @@ fn staff_actions_on_a_show_are_audited_and_customer_actions_are_not() {
         reference: "REF".into(),
         customer: None,
         contact: Some(Contact::new([1; 6], b"somebody@example.org")),
+        details: None,
         wish: Wish::Best { count: 3, kind: Some(show::SeatType::Premium), category: None },
         origin: None,
         by_staff: true,

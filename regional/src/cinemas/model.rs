@@ -78,6 +78,7 @@ pub struct NewCinema {
 /// The fields to change. Absent fields stay unchanged.
 #[derive(Clone, Debug, Default, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields, default)]
+#[schema(examples(json!({"name": "Lichtburg Mitte"})))]
 pub struct CinemaPatch {
     #[serde(deserialize_with = "present")]
     #[schema(nullable = false, min_length = 1, max_length = 200)]

@@ -70,6 +70,7 @@ impl From<LayoutRow> for Row {
 /// The fields of a new hall. Send the layout as `rows` or as `grid`.
 #[derive(Clone, Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(examples(json!({"name": "Hall 1", "grid": {"rows": 12, "seats": 20, "premium_rows": ["F"]}})))]
 pub struct NewHall {
     #[schema(min_length = 1, max_length = 200, example = "Hall 1")]
     pub name: String,
@@ -84,6 +85,9 @@ pub struct NewHall {
 /// A new layout, as `rows` or as `grid`.
 #[derive(Clone, Debug, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(examples(json!({"rows": [{"row": "A", "seats": [
+    {"number": 1, "type": "standard", "x": 1, "y": 1}, {"number": 2, "type": "premium", "x": 2, "y": 1}
+]}]})))]
 pub struct NewLayout {
     /// Every row with its seats.
     #[serde(default)]

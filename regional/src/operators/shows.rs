@@ -81,6 +81,7 @@ struct Reign {
 
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(examples(json!({"to": "eu"})))]
 pub struct NewMove {
     /// A region that replicates the show and is up.
     #[schema(example = "us")]

@@ -3,9 +3,9 @@
 use axum::extract::State;
 use axum::response::Response;
 use common::authz::{Authorized, Permission};
-use common::http::{Json, Page, Paging, Path, Query, RequiredIdempotencyKey};
+use common::http::{Json, Page, Path, Query, RequiredIdempotencyKey};
 use common::problem::ProblemDetails;
-use common::{Amount, Money, PaymentId, Problem, RefundId, RegionName, ReservationId};
+use common::{Amount, Money, PaymentId, Problem, RefundId, ReservationId};
 use engine::host::ShowHandle;
 use http::{HeaderValue, StatusCode, header};
 use jiff::Timestamp;
@@ -18,15 +18,16 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::owed;
 use super::saga::{self, SettlementError};
 use super::view::{PaymentView, RefundView};
 use super::webhook;
+use super::{owed, refund_list};
 use crate::app::{App, db_failed};
 use crate::commands::{
     CallerContext, CommandOutcome, DryRun, ErrorResponse, RequestOrigin, mark_replayed, send_command,
     with_show_headers,
 };
+use crate::reservations::filter::SalesFilter;
 use crate::reservations::list::ListPosition;
 use crate::reservations::{access, list, load_authorized};
 
@@ -35,6 +36,7 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/reservations/{id}/payments", Permission::OwnerOr("payment", "read")),
     ("GET", "/v1/payments", Permission::SignedIn),
     ("GET", "/v1/payments/{id}", Permission::OwnerOr("payment", "read")),
+    ("GET", "/v1/payments/{id}/refunds", Permission::OwnerOr("payment", "read")),
     ("POST", "/v1/payments/{id}/refunds", Permission::Role("refund", "create")),
     ("POST", "/v1/payments/{id}/manual-refunds", Permission::Role("refund", "create")),
     ("GET", "/v1/owed-money", Permission::SignedIn),
@@ -47,7 +49,7 @@ pub fn routes() -> OpenApiRouter<App> {
         .routes(routes!(pay, of_reservation))
         .routes(routes!(own))
         .routes(routes!(read))
-        .routes(routes!(refund))
+        .routes(routes!(refund, refund_list::of_payment))
         .routes(routes!(owed::refund_manually))
         .routes(routes!(owed::list_owed))
         .routes(routes!(webhook::receive))
@@ -229,50 +231,28 @@ async fn read(
     Ok(with_show_headers(&host, Json(view)))
 }
 
-#[derive(Clone, Debug, Default, Deserialize, utoipa::IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
-struct PaymentListing {
-    /// Return only the payments of this region.
-    region: Option<RegionName>,
-    #[param(minimum = 1, maximum = 200)]
-    limit: Option<u32>,
-    /// The `next_cursor` of the page before.
-    cursor: Option<String>,
-}
-
-// The cursor compares ids as (own, show_id).
-const OWN: &str = "
-SELECT p.*, s.currency FROM payments p JOIN shows s ON s.id = p.show_id
- WHERE ($1::uuid IS NULL OR p.customer = $1) AND ($2::text[] IS NULL OR s.home = ANY($2) OR p.customer = $3)
-   AND ($4::timestamptz IS NULL OR (p.created_at, p.own, p.show_id) < ($4, $5::bytea, $6::uuid))
- ORDER BY p.created_at DESC, p.own DESC, p.show_id DESC LIMIT $7";
+const PAYMENTS: &str = "
+SELECT item.*, s.currency FROM payments item JOIN shows s ON s.id = item.show_id
+ WHERE (item.customer = $1 OR ($2::text[] IS NOT NULL AND s.home = ANY($2)))
+   AND ($3::text IS NULL
+        OR (item.show_id, item.reservation) IN (SELECT show_id, own FROM reservations WHERE reference = $3))";
 
 /// List payments
 ///
 /// One's own; with a role in a region, all of that region's cinemas. Newest first.
 #[utoipa::path(
     get, path = "/v1/payments", tag = "payments", operation_id = "list_payments",
-    params(PaymentListing),
+    params(SalesFilter),
     responses((status = 200, description = "A page of payments", body = Page<PaymentView>))
 )]
 async fn own(
     State(app): State<App>,
     authorized: Authorized,
-    Query(query): Query<PaymentListing>,
+    Query(query): Query<SalesFilter>,
 ) -> Result<Json<Page<PaymentView>>, Problem> {
-    if let Some(region) = query.region.filter(|region| region != app.region()) {
-        return Err(app.not_here(region.tag(), "region"));
-    }
-    let paging = Paging { limit: query.limit, cursor: query.cursor };
-    let (limit, after) = (paging.limit()?, paging.after()?);
+    let (limit, after) = query.page(&app)?;
     let after = list::position::<PaymentId>(after)?.map(|(at, id)| ListPosition::of(at, id.own(), id.show()));
-    let me = authorized.actor()?.user().0;
-    let homes = list::readable_regions(&app, &authorized, "payment");
-    let (customer, homes) = if homes.is_empty() { (Some(me), None) } else { (None, Some(homes)) };
-    let homes: Option<Vec<&str>> = homes.as_ref().map(|homes| homes.iter().map(RegionName::as_str).collect());
-    app.projection_queue.caught_up().await;
-    let rows = list::owned(&app, OWN, &[&customer, &homes, &me], limit, after, |_| true).await?;
+    let rows = query.rows(&app, &authorized, "payment", PAYMENTS, (limit, after), |_| true).await?;
     let items: Vec<PaymentView> =
         rows.iter().map(PaymentView::stored).collect::<Result<_, _>>().map_err(db_failed)?;
     Ok(Json(Page::of(items, limit, |view| format!("{} {}", view.created_at, view.id))))

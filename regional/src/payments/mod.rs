@@ -12,6 +12,7 @@ mod pacing;
 mod provider;
 mod provider_comparison;
 mod reconcile;
+mod refund_list;
 #[cfg(test)]
 mod route_tests;
 pub mod saga;

@@ -24,6 +24,8 @@ pub struct PaymentView {
     /// Why the payment failed, or why money is owed.
     pub reason: Option<String>,
     pub created_at: Timestamp,
+    /// The last change of the payment or of one of its refunds.
+    pub updated_at: Timestamp,
     pub settled_at: Option<Timestamp>,
 }
 
@@ -40,6 +42,7 @@ impl PaymentView {
             owed: show.plan.money(payment.owed()),
             reason: payment.failure().map(str::to_owned),
             created_at: payment.started_at.time(),
+            updated_at: payment.updated_at.time(),
             settled_at: payment.settled_at.map(Moment::time),
         }
     }
@@ -61,6 +64,7 @@ impl PaymentView {
             owed: money("owed"),
             reason: row.get("reason"),
             created_at: row.get("created_at"),
+            updated_at: row.get("updated_at"),
             settled_at: row.get("settled_at"),
         })
     }
@@ -75,7 +79,8 @@ impl PaymentView {
         let settled_at =
             if status == PaymentStatus::Pending { None } else { payment.settled_at.map(Moment::time) };
         let nothing = show.plan.money(0);
-        Self { status, settled_at, refunded: nothing, owed: nothing, ..Self::of(show, payment) }
+        let updated_at = settled_at.unwrap_or(payment.started_at.time());
+        Self { status, updated_at, settled_at, refunded: nothing, owed: nothing, ..Self::of(show, payment) }
     }
 }
 
@@ -88,6 +93,8 @@ pub struct RefundView {
     pub amount: Money,
     pub reason: String,
     pub created_at: Timestamp,
+    /// When the refund got its present status.
+    pub updated_at: Timestamp,
 }
 
 impl RefundView {
@@ -101,6 +108,7 @@ impl RefundView {
             amount: show.plan.money(refund.amount),
             reason: refund.reason.to_string(),
             created_at: refund.at.time(),
+            updated_at: refund.updated_at.time(),
         }
     }
 }

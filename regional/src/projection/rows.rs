@@ -64,9 +64,12 @@ pub(super) struct ReservationRow {
     pub seller: Option<UserId>,
     /// Encrypted.
     pub contact: Option<String>,
+    /// Encrypted.
+    pub details: Option<String>,
     pub reference: String,
     pub status: ReservationStatus,
     pub created_at: Timestamp,
+    pub updated_at: Timestamp,
     pub expires_at: Timestamp,
     pub rest: String,
 }
@@ -84,6 +87,7 @@ pub(super) struct PaymentRow {
     pub owed: i64,
     pub reason: Option<String>,
     pub created_at: Timestamp,
+    pub updated_at: Timestamp,
     pub settled_at: Option<Timestamp>,
 }
 
@@ -171,9 +175,11 @@ impl Rows {
             customer: held.customer,
             seller: held.seller(),
             contact: held.contact.as_ref().map(ToString::to_string),
+            details: held.details.as_ref().map(ToString::to_string),
             reference: held.reference.to_string(),
             status: held.status,
             created_at: held.created_at.time(),
+            updated_at: held.updated_at.time(),
             expires_at: held.expires_at.time(),
             rest: StoredDetails::of(show, held).to_json(),
         });
@@ -241,6 +247,7 @@ fn payment_row(show: &Show, payment: WithId<'_, Payment>, is_new: bool) -> Payme
         owed: payment.owed(),
         reason: payment.failure().map(str::to_owned),
         created_at: payment.started_at.time(),
+        updated_at: payment.updated_at.time(),
         settled_at: payment.settled_at.map(Moment::time),
     }
 }

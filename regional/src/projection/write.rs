@@ -73,7 +73,8 @@ impl Rows {
         let whole: HashSet<ShowId> = self.whole.iter().copied().collect();
         let mut reservations = Table::new(
             "reservations",
-            "show_id, own, customer, seller, contact, reference, status, created_at, expires_at, rest",
+            "show_id, own, customer, seller, contact, details, reference, status, created_at, updated_at, \
+             expires_at, rest",
         );
         for row in &self.reservations {
             reservations.row(row.id.show(), row.id.own(), row.is_new);
@@ -81,16 +82,18 @@ impl Rows {
                 reservations.optional(account.as_ref().map(|account| &account.0.as_bytes()[..]));
             }
             reservations.optional(row.contact.as_ref().map(String::as_bytes));
+            reservations.optional(row.details.as_ref().map(String::as_bytes));
             reservations.bytes(row.reference.as_bytes());
             reservations.name(row.status);
             reservations.time(row.created_at);
+            reservations.time(row.updated_at);
             reservations.time(row.expires_at);
             reservations.bytes(row.rest.as_bytes());
         }
         let mut payments = Table::new(
             "payments",
             "show_id, own, reservation, customer, method, status, amount, refunded, owed, reason, created_at, \
-             settled_at",
+             updated_at, settled_at",
         );
         for row in &self.payments {
             payments.row(row.id.show(), row.id.own(), row.is_new);
@@ -103,6 +106,7 @@ impl Rows {
             payments.bytes(&row.owed.to_be_bytes());
             payments.optional(row.reason.as_ref().map(String::as_bytes));
             payments.time(row.created_at);
+            payments.time(row.updated_at);
             match row.settled_at {
                 Some(at) => payments.time(at),
                 None => payments.optional(None),

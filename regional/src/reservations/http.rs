@@ -19,6 +19,7 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
+use super::details::Details;
 use super::requests::{
     BestSeats, ChangedSeats, NewCancellation, NewReservation, WantedSeat, contact, is_for_guest, wanted, wish,
 };
@@ -71,6 +72,8 @@ struct KeyedRequest<'a> {
     contact: Option<ContactDigest>,
     #[serde(skip_serializing_if = "Option::is_none")]
     guest: Option<bool>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    details: Option<ContactDigest>,
 }
 
 /// Reserve seats
@@ -101,6 +104,7 @@ async fn reserve(
 ) -> Result<Response, ErrorResponse> {
     let wish = wish(&body)?;
     let address = contact(body.contact_email.as_deref())?;
+    let details = Details::of(&body)?;
     let actor = authorized.actor()?;
     let by = actor.user();
     let home = app.home_region(show);
@@ -112,18 +116,20 @@ async fn reserve(
     }
     let customer = (!is_guest).then_some(by);
     let id = ReservationId::new(show, Timestamp::now(), rand::random());
-    let contact = match &address {
-        Some(address) => {
-            let starts_at = app.engine.leaders.get(show).await?.read(|show| show.plan.facts.starts_at);
-            Some(app.contacts.encrypt(address, id, starts_at, customer.map(|_| actor)).await?)
-        }
-        None => None,
+    let (contact, details) = if address.is_some() || details.is_some() {
+        let starts_at = app.engine.leaders.get(show).await?.read(|show| show.plan.facts.starts_at);
+        app.contacts
+            .encrypt(address.as_deref(), details.as_ref(), id, starts_at, customer.map(|_| actor))
+            .await?
+    } else {
+        (None, None)
     };
     let keyed_request = KeyedRequest {
         seats: &body.seats,
         best: &body.best,
         contact: contact.as_ref().map(Contact::digest),
         guest: body.guest,
+        details: details.as_ref().map(Contact::digest),
     };
     let origin_of_buyer = match (is_guest, by_staff) {
         (false, _) => from.map(|from| app.origins.of(show, from)),
@@ -136,6 +142,7 @@ async fn reserve(
         reference: reference(),
         customer,
         contact,
+        details,
         wish,
         origin: origin_of_buyer,
         by_staff,

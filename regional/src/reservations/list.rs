@@ -13,67 +13,47 @@ use tokio_postgres::Row;
 use tokio_postgres::types::ToSql;
 
 use super::access::may_sell;
+use super::filter::SalesFilter;
 use super::view::{ReservationView, Stored};
 use crate::app::{App, db_failed};
 
-#[derive(Clone, Debug, Default, serde::Deserialize, utoipa::IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
-pub(super) struct OwnSearch {
-    /// Return only the reservations of this region.
-    region: Option<RegionName>,
-    /// With a role in the region of its cinema: anybody's reservation of this reference; else one's own.
-    #[param(max_length = 16)]
-    reference: Option<String>,
-    #[param(minimum = 1, maximum = 200)]
-    limit: Option<u32>,
-    /// The `next_cursor` of the page before.
-    cursor: Option<String>,
+/// The statement for [`SalesFilter::rows`]. Staff see other customers' reservations only in a search, so that they have a
+/// list of their own. Partners always see their sales.
+fn select(is_search: bool) -> String {
+    format!(
+        "SELECT item.*, s.view AS show, s.currency FROM reservations item JOIN shows s ON s.id = item.show_id
+          WHERE (item.customer = $1 OR ($2::text[] IS NULL AND item.seller = $1)
+                 OR ($2 IS NOT NULL AND {is_search} AND s.home = ANY($2)))
+            AND ($3::text IS NULL OR item.reference = $3)"
+    )
 }
 
-// The cursor compares ids as (own, show_id).
-const OWN: &str = "
-SELECT r.*, s.view AS show, s.currency FROM reservations r JOIN shows s ON s.id = r.show_id
- WHERE ($1::uuid IS NULL OR r.customer = $1 OR r.seller = $2) AND ($3::text IS NULL OR r.reference = $3)
-   AND ($4::timestamptz IS NULL OR (r.created_at, r.own, r.show_id) < ($4, $5::bytea, $6::uuid))
- ORDER BY r.created_at DESC, r.own DESC, r.show_id DESC LIMIT $7";
-
-/// List one's reservations
+/// List reservations
 ///
-/// Newest first.
+/// The caller's own, newest first. With a filter, staff get all reservations of their regions' cinemas.
 #[utoipa::path(
     get, path = "/v1/reservations", tag = "reservations", operation_id = "list_reservations",
-    params(OwnSearch),
+    params(SalesFilter),
     responses((status = 200, description = "A page of reservations", body = Page<ReservationView>))
 )]
 pub(super) async fn own(
     State(app): State<App>,
     authorized: Authorized,
-    Query(query): Query<OwnSearch>,
+    Query(query): Query<SalesFilter>,
 ) -> Result<Json<Page<ReservationView>>, Problem> {
-    if let Some(region) = query.region.filter(|region| region != app.region()) {
-        return Err(app.not_here(region.tag(), "region"));
-    }
-    let paging = Paging { limit: query.limit, cursor: query.cursor };
-    let (limit, after) = (paging.limit()?, paging.after()?);
+    let (limit, after) = query.page(&app)?;
     let after = position::<ReservationId>(after)?.map(|(at, id)| ListPosition::of(at, id.own(), id.show()));
-    let reference = query.reference.map(|text| text.trim().to_ascii_uppercase());
     let me = authorized.actor()?.user().0;
-    let homes = readable_regions(&app, &authorized, "reservation");
-    // Staff see other customers' reservations only if they search for a reference.
-    let customer = if reference.is_some() && !homes.is_empty() { None } else { Some(me) };
-    // Partners see their own sales. Staff find theirs among all reservations of a show.
-    let seller = homes.is_empty().then_some(me);
-    let is_own_sale = |row: &Row| {
-        let sold_by_me = seller.is_some() && row.get::<_, Option<uuid::Uuid>>("seller") == seller;
-        sold_by_me && may_sell(&app, &authorized, ShowId(row.get("show_id")))
+    // A partner loses access to its sales together with the right to sell.
+    let is_visible = |row: &Row| {
+        let show = ShowId(row.get("show_id"));
+        row.get::<_, Option<uuid::Uuid>>("customer") == Some(me)
+            || may_sell(&app, &authorized, show)
+            || authorized.may(app.home_region(show).as_ref(), "reservation", "read")
     };
-    app.projection_queue.caught_up().await;
-    let is_told = |row: &Row| {
-        let is_own = row.get::<_, Option<uuid::Uuid>>("customer") == Some(me);
-        is_own || is_own_sale(row) || homes.iter().any(|home| ShowId(row.get("show_id")).is_home(home))
-    };
-    let found = owned(&app, OWN, &[&customer, &seller, &reference], limit, after, is_told).await?;
+    let found = query
+        .rows(&app, &authorized, "reservation", &select(query.is_search()), (limit, after), is_visible)
+        .await?;
     let mut page = reservations(&found, limit).map_err(db_failed)?;
     app.contacts.decrypt_all(&authorized, &mut page.items).await;
     Ok(Json(page))
@@ -210,7 +190,9 @@ fn reservation(row: &Row) -> anyhow::Result<ReservationView> {
         status: named(row.get("status"))?,
         customer: row.get::<_, Option<uuid::Uuid>>("customer").map(UserId),
         contact: row.get::<_, Option<&str>>("contact").and_then(|text| text.parse().ok()),
+        details: row.get::<_, Option<&str>>("details").and_then(|text| text.parse().ok()),
         created_at: row.get("created_at"),
+        updated_at: row.get("updated_at"),
         expires_at: row.get("expires_at"),
         rest: serde_json::from_str(row.get("rest"))?,
         show: serde_json::from_value(row.get("show"))?,

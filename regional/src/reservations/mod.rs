@@ -6,6 +6,10 @@ mod attack_tests;
 #[cfg(test)]
 mod correction_tests;
 mod corrections;
+pub(crate) mod details;
+#[cfg(test)]
+mod export_tests;
+pub(crate) mod filter;
 mod http;
 pub(crate) mod list;
 pub mod requests;

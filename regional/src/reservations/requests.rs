@@ -1,5 +1,7 @@
 //! The request bodies of the reservations' API, and their validation.
 
+use std::collections::BTreeMap;
+
 use common::{FieldError, Problem};
 use serde::{Deserialize, Serialize};
 use show::{SeatType, Wish};
@@ -14,11 +16,15 @@ const MAX_NAME: usize = 32;
 // address.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(examples(json!({
+    "seats": [{"seat": "A1", "category": "adult"}], "contact_name": "Ann Example", "metadata": {"order": "A-1042"}
+})))]
 pub struct NewReservation {
     /// The seats to reserve. Send either `seats` or `best`.
-    #[schema(min_items = 1, max_items = 100)]
+    #[schema(min_items = 1, max_items = 100, nullable = false)]
     pub seats: Option<Vec<WantedSeat>>,
     /// The best free seats.
+    #[schema(nullable = false)]
     pub best: Option<BestSeats>,
     /// Whether the seats are for a customer without an account, for instance at the counter. This needs the right to
     /// sell to guests. The default is `true` if there is a `contact_email`.
@@ -27,6 +33,16 @@ pub struct NewReservation {
     /// address is encrypted with a key that is deleted some months after the show.
     #[schema(max_length = 254, example = "ada@example.org")]
     pub contact_email: Option<String>,
+    /// The name of the customer, for staff.
+    #[schema(min_length = 1, max_length = 100)]
+    pub contact_name: Option<String>,
+    /// A number at which staff can call the customer. It gets no text messages.
+    #[schema(max_length = 32)]
+    pub contact_phone: Option<String>,
+    /// Your own texts, such as an order number: at most 20 keys of up to 40 characters, and 1000 characters in all keys
+    /// and values together. Like name and phone number, they are erased with the customer's account or, for a guest,
+    /// some months after the show.
+    pub metadata: Option<BTreeMap<String, String>>,
 }
 
 /// Reserves the best free seats at the time of the reservation: side by side, near the middle.

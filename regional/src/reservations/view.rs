@@ -1,5 +1,7 @@
 //! Reservations as the API represents them.
 
+use std::collections::BTreeMap;
+
 use common::{CinemaId, Currency, Money, PaymentId, ReservationId, ShowId, TicketId, UserId};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -22,6 +24,8 @@ pub struct ReservationView {
     pub seats: Vec<ReservedSeat>,
     pub total: Money,
     pub created_at: Timestamp,
+    /// The last change of the reservation, its payments or its tickets. Changes of the show do not count.
+    pub updated_at: Timestamp,
     pub expires_at: Timestamp,
     /// The number of seconds left to pay, by the server's clock. 0 after the deadline.
     pub expires_in_seconds: i64,
@@ -32,6 +36,18 @@ pub struct ReservationView {
     /// What `contact_email` is opened from ([`crate::contacts`]).
     #[serde(skip)]
     pub sealed: Option<Contact>,
+    /// Absent in the same cases as `contact_email`.
+    #[schema(example = "Ann Example")]
+    pub contact_name: Option<String>,
+    /// Absent in the same cases as `contact_email`.
+    #[schema(example = "+49 30 123456")]
+    pub contact_phone: Option<String>,
+    /// Empty in the cases in which `contact_email` is absent.
+    #[schema(example = json!({"order": "A-1042"}))]
+    pub metadata: BTreeMap<String, String>,
+    /// The encrypted name, phone number and metadata.
+    #[serde(skip)]
+    pub sealed_details: Option<Contact>,
     pub payments: Vec<PaymentId>,
     pub tickets: Vec<TicketBrief>,
     /// The rules that staff overrode for this reservation.
@@ -97,11 +113,16 @@ impl ReservationView {
             seats: lines.iter().map(|line| reserved_seat(show, line)).collect(),
             total: plan.money(reservation.total_minor()),
             created_at: reservation.created_at.time(),
+            updated_at: reservation.updated_at.time(),
             expires_at: reservation.expires_at.time(),
             expires_in_seconds: seconds_left(reservation.status, reservation.expires_at.time()),
             customer_id: reservation.customer,
             contact_email: None,
             sealed: reservation.contact.clone(),
+            contact_name: None,
+            contact_phone: None,
+            metadata: BTreeMap::new(),
+            sealed_details: reservation.details.clone(),
             payments: show.payments_of(&reservation).map(|payment| payment.id).collect(),
             tickets: reservation
                 .tickets()
@@ -188,7 +209,9 @@ pub struct Stored {
     pub status: ReservationStatus,
     pub customer: Option<UserId>,
     pub contact: Option<Contact>,
+    pub details: Option<Contact>,
     pub created_at: Timestamp,
+    pub updated_at: Timestamp,
     pub expires_at: Timestamp,
     pub rest: StoredDetails,
     pub show: ShowBrief,
@@ -216,11 +239,16 @@ impl From<Stored> for ReservationView {
                 })
                 .collect(),
             created_at: stored.created_at,
+            updated_at: stored.updated_at,
             expires_at: stored.expires_at,
             expires_in_seconds: seconds_left(stored.status, stored.expires_at),
             customer_id: stored.customer,
             contact_email: None,
             sealed: stored.contact,
+            contact_name: None,
+            contact_phone: None,
+            metadata: BTreeMap::new(),
+            sealed_details: stored.details,
             payments: stored.rest.p,
             tickets: stored
                 .rest

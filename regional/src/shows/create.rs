@@ -23,8 +23,20 @@ const REFUND_TIERS: [RefundTier; 1] = [RefundTier { until_secs_before_start: 2 *
 const MAX_PRICES: usize = 100;
 pub(super) const FURTHEST: SignedDuration = SignedDuration::from_hours(24 * 730);
 
+/// A start in the next year, so that the example in the API document stays valid.
+fn example_start() -> String {
+    format!("{}-12-18T19:30:00Z", Timestamp::now().to_zoned(jiff::tz::TimeZone::UTC).year() + 1)
+}
+
 #[derive(Debug, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(examples(json!({
+    "hall_id": "hal_06ct9sl7o1ujt2ov06ct9sid08", "movie_id": "mov_06ct9sl7o1ujt2ov06ct9sid08", "starts_at": example_start(),
+    "prices": [
+        {"seat_type": "standard", "category": "adult", "amount": 1250},
+        {"seat_type": "premium", "category": "adult", "amount": 1550}
+    ]
+})))]
 pub struct NewShow {
     pub hall_id: HallId,
     pub movie_id: MovieId,

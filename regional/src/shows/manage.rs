@@ -137,6 +137,7 @@ pub async fn unblock(
 
 #[derive(Debug, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(examples(json!({"max_seats_per_customer": 8})))]
 pub struct ShowPatch {
     /// In the future, at most two years ahead. Every ticket holder receives a notice.
     #[schema(value_type = Option<String>, format = DateTime)]

@@ -73,8 +73,8 @@ pub(super) struct TicketView {
 /// `{id}.svg` and `{id}.png` return its QR code, `{id}.pdf` a page to print, in the language that `Accept-Language` prefers.
 #[utoipa::path(
     get, path = "/v1/tickets/{id}", tag = "tickets", operation_id = "get_ticket",
-    params(("id" = String, Path, description = "The ticket's id, with `.svg`, `.png` or `.pdf` appended for another format", example = "tkt_0.svg")),
-    responses((status = 200, description = "The ticket, its QR code, or a page to print", content(
+    params(("id" = TicketId, Path)),
+    responses((status = 200, description = "The ticket", content(
         (TicketView = "application/json"), (String = "image/svg+xml"), (Vec<u8> = "image/png"),
         (Vec<u8> = "application/pdf"))))
 )]
@@ -216,9 +216,9 @@ fn check(body: &Scan) -> Result<(), Problem> {
     if body.nonce.is_empty() || body.nonce.chars().count() > 64 {
         return Err(Problem::invalid("nonce", "must be 1 to 64 characters"));
     }
-    let reason = body.reason.as_deref().unwrap_or_default().trim();
+    let reason = body.reason.as_deref().unwrap_or_default();
     match body.purpose.unwrap_or_default() {
-        ScanPurpose::Undo if reason.is_empty() || reason.chars().count() > 200 => {
+        ScanPurpose::Undo if !common::text::is_within(reason, 200) => {
             Err(Problem::invalid("reason", "must be 1 to 200 characters"))
         }
         ScanPurpose::Entry | ScanPurpose::Exit if body.reason.is_some() => {
@@ -265,7 +265,7 @@ async fn record_scan(
         }
         ScanPurpose::Exit => Command::Exit(Exit { ticket, nonce, at }),
         ScanPurpose::Undo => {
-            let reason = body.reason.as_deref().unwrap_or_default().trim().to_owned();
+            let reason = common::text::clean(body.reason.as_deref().unwrap_or_default());
             Command::UndoScan(UndoScan { ticket, nonce, reason })
         }
     };

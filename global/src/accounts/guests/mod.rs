@@ -89,6 +89,7 @@ pub async fn open(State(app): State<App>, client: Client, Json(body): Json<NewGu
 
 #[derive(Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(examples(json!({"token": "from-the-mail"})))]
 pub struct MailToken {
     /// From the link in the mail.
     pub token: String,

@@ -90,7 +90,16 @@ impl Stage {
         let id = ReservationId::new(show, Timestamp::now(), rand::random());
         let wish = Wish::Seats(vec![(seat.to_owned(), None)]);
         let (reference, customer) = ("R".to_owned(), Some(UserId::new()));
-        let reserve = Reserve { id, reference, customer, contact: None, wish, origin: None, by_staff: false };
+        let reserve = Reserve {
+            id,
+            reference,
+            customer,
+            contact: None,
+            details: None,
+            wish,
+            origin: None,
+            by_staff: false,
+        };
         match self.ask(show, Command::Reserve(reserve)).await? {
             CommandResult::Done { .. } => Ok(id),
             other => panic!("{other:?}"),

@@ -49,7 +49,7 @@ fn expected(state: &Show) -> [(&'static str, Table); 6] {
     let reservations = state.reservations.values().map(|r| {
         let row = row(json!({
             "customer": r.customer.map(|customer| customer.0), "seller": r.seller().map(|seller| seller.0),
-            "contact": r.contact,
+            "contact": r.contact, "details": r.details, "updated_at": r.updated_at.time(),
             "reference": r.reference, "status": r.status,
             "created_at": r.created_at.time(), "expires_at": r.expires_at.time(),
             "rest": rest(state, &r),
@@ -63,7 +63,7 @@ fn expected(state: &Show) -> [(&'static str, Table); 6] {
             "reservation": bytes(reservation.id.own()), "customer": owner.map(|owner| owner.0),
             "method": p.method, "status": p.status, "amount": p.amount, "refunded": p.refunded,
             "owed": p.owed(), "reason": p.failure(), "created_at": p.started_at.time(),
-            "settled_at": p.settled_at.map(Moment::time),
+            "settled_at": p.settled_at.map(Moment::time), "updated_at": p.updated_at.time(),
         }));
         (bytes(p.id.own()), row)
     });
@@ -156,7 +156,7 @@ fn differences(table: &str, expected: &Table, found: &Table, seq: i64, findings:
             continue;
         };
         for (column, value) in row {
-            if !same(value, there.get(column)) {
+            if !same(column, value, there.get(column)) {
                 let is = there.get(column).unwrap_or(&Value::Null);
                 findings.add(seq, Rule::ReadModel, format!("{table}: {id}.{column} is {is}, not {value}"));
             }
@@ -168,10 +168,12 @@ fn differences(table: &str, expected: &Table, found: &Table, seq: i64, findings:
 }
 
 /// Compares times to the microsecond, which is the precision of Postgres.
-fn same(expected: &Value, found: Option<&Value>) -> bool {
+fn same(column: &str, expected: &Value, found: Option<&Value>) -> bool {
     let found = found.unwrap_or(&Value::Null);
     let time = |value: &Value| value.as_str().and_then(|text| text.parse::<Timestamp>().ok());
     match (time(expected), time(found)) {
+        // Rows that an older program wrote have the time of writing.
+        (Some(a), Some(b)) if column == "updated_at" => a <= b,
         (Some(a), Some(b)) => a.as_microsecond().abs_diff(b.as_microsecond()) <= 1,
         _ => expected == found,
     }

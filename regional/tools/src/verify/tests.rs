@@ -180,6 +180,7 @@ const LIES: &[(&str, Rule, Tamper)] = &[
                 reference: "R".into(),
                 customer: None,
                 contact: None,
+                details: None,
                 seats,
                 expires_at: Timestamp::now(),
                 held_since: None,

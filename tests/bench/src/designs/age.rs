@@ -73,6 +73,7 @@ pub async fn long_show(url: &str, entries: u64) -> anyhow::Result<ShowId> {
                     reference: "BENCH".into(),
                     customer: Some(customer),
                     contact: None,
+                    details: None,
                     seats: vec![seat(0), seat(1)],
                     expires_at: now + SignedDuration::from_hours(1),
                     held_since: None,

@@ -114,6 +114,7 @@ impl Limit {
                 reference: "BENCH".into(),
                 customer,
                 contact: None,
+                details: None,
                 seats: (first..first + SEATS_A_BOOKING).map(seat).collect(),
                 expires_at: Timestamp::now() + SignedDuration::from_hours(1),
                 held_since: None,

@@ -127,6 +127,7 @@ impl Marquee {
             customer: Some(UserId(Uuid::from_u128(rand::random()))),
             // A customer's address is stored with the account, not with the show.
             contact: None,
+            details: None,
             wish: self.wish(booking),
             origin: Some(Origin(rand::random())),
             by_staff: false,
@@ -230,6 +231,7 @@ impl Design for Marquee {
             reference: "BENCH".into(),
             customer: Some(customer),
             contact: None,
+            details: None,
             wish: self.wish(booking),
             origin: None,
             by_staff: false,

@@ -41,6 +41,7 @@ fn command(show: ShowId, what: &str) -> Command {
             reference: "R".into(),
             customer: Some(UserId::new()),
             contact: None,
+            details: None,
             wish: Wish::Seats(rest.split(',').map(|seat| (seat.to_owned(), None)).collect()),
             origin: None,
             by_staff: false,

@@ -267,6 +267,7 @@ impl Step {
                 customer: (who % 3 != 2).then(|| person(who)),
                 contact: (!who.is_multiple_of(3))
                     .then(|| Contact::counted(&format!("{}@EXAMPLE.org", who / 6))),
+                details: None,
                 wish,
                 origin: (who % 4 != 3).then_some(Origin(u64::from(who % 4 / 2))),
                 by_staff: staff,

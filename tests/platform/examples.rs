@@ -1,0 +1,234 @@
+//! Sends every request example of the OpenAPI document to the platform, in an order in which each can succeed. Only
+//! values that the platform issues are replaced: ids, tickets, and the tokens and codes of messages.
+//!
+//! A new operation with a body fails this journey until a step sends its example.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
+
+use common::webhook_signature::SigningSecret;
+use serde_json::{Value, json};
+
+use crate::client::{Client, Request, text, unique_key};
+use crate::fixtures;
+use crate::world::{World, step, wait_until};
+
+const REGION: &str = "eu";
+const DEADLINE: Duration = Duration::from_secs(30);
+
+pub async fn walk(world: Arc<World>) {
+    let mut examples = Examples::of(&crate::contract::document(&world).await);
+    let admin = world.staff("admin", None).await;
+    let show = create_show(&mut examples, &admin).await;
+    sell(&mut examples, &world, &admin, &show).await;
+    use_account(&mut examples, &world).await;
+    buy_as_guest(&mut examples, &world, &show).await;
+    administer(&mut examples, &world, &admin, &show).await;
+    assert!(examples.unsent.is_empty(), "no step sends the examples of {:?}", examples.unsent);
+    step("sent every request example");
+}
+
+struct Examples {
+    /// Method, path and description of each operation.
+    operations: Vec<(String, String, Value)>,
+    unsent: BTreeSet<String>,
+}
+
+impl Examples {
+    fn of(document: &Value) -> Self {
+        let (mut operations, mut unsent) = (Vec::new(), BTreeSet::new());
+        for (path, item) in document["paths"].as_object().unwrap() {
+            for (method, operation) in item.as_object().unwrap() {
+                if operation.get("requestBody").is_some() || !query(operation).is_empty() {
+                    unsent.insert(text(operation, "operationId"));
+                    operations.push((method.to_uppercase(), path.clone(), operation.clone()));
+                }
+            }
+        }
+        Self { operations, unsent }
+    }
+
+    fn operation(&self, name: &str) -> &(String, String, Value) {
+        let found = self.operations.iter().find(|(.., operation)| operation["operationId"] == name);
+        found.unwrap_or_else(|| panic!("{name} has no example"))
+    }
+
+    fn json(&self, name: &str) -> &Value {
+        &self.operation(name).2["requestBody"]["content"]["application/json"]["example"]
+    }
+
+    /// One request for each content type. `id` is the path's parameter; `issued` replaces members of the example.
+    fn requests(&mut self, client: &Client, name: &str, id: &str, issued: &[(&str, &str)]) -> Vec<Request> {
+        self.unsent.remove(name);
+        let (method, path, operation) = self.operation(name);
+        let path: Vec<&str> =
+            path.split('/').map(|part| if part.starts_with('{') { id } else { part }).collect();
+        let target = format!("{}?{}", path.join("/"), query(operation));
+        let request =
+            || client.request(method.parse().unwrap(), target.trim_end_matches('?')).key(&unique_key());
+        let Some(content) = operation["requestBody"]["content"].as_object() else { return vec![request()] };
+        let with_body = |(kind, media): (&String, &Value)| {
+            let mut example = media["example"].clone();
+            for (member, value) in issued {
+                *example.get_mut(member).unwrap_or_else(|| panic!("{name} has no {member}")) =
+                    (*value).into();
+            }
+            match kind.as_str() {
+                "application/json" => request().json(example),
+                "application/x-www-form-urlencoded" => {
+                    let fields = example.as_object().unwrap().iter();
+                    request()
+                        .form(&fields.map(|(k, v)| (k.as_str(), v.as_str().unwrap())).collect::<Vec<_>>())
+                }
+                _ => request().raw(kind, example.as_str().unwrap()),
+            }
+        };
+        content.iter().map(with_body).collect()
+    }
+
+    /// Sends an example, which must succeed. Returns the body of the response, if it has one.
+    async fn send(&mut self, client: &Client, name: &str, id: &str, issued: &[(&str, &str)]) -> Value {
+        let mut body = Value::Null;
+        for request in self.requests(client, name, id, issued) {
+            let response = request.await;
+            assert!(response.status.is_success(), "the example of {name}: {response}");
+            body = serde_json::from_slice(&response.body).unwrap_or_default();
+        }
+        body
+    }
+}
+
+/// The query string of the parameters that have an example.
+fn query(operation: &Value) -> String {
+    let parameters = operation["parameters"].as_array().into_iter().flatten();
+    let examples = parameters.filter(|parameter| parameter["in"] == "query").filter_map(|parameter| {
+        let example = parameter.get("example").or(parameter["schema"].get("example"))?;
+        Some(format!("{}={}", text(parameter, "name"), example.to_string().trim_matches('"')))
+    });
+    examples.collect::<Vec<_>>().join("&")
+}
+
+async fn create_show(examples: &mut Examples, admin: &Client) -> String {
+    for import in examples.requests(admin, "import_movies", "", &[]) {
+        let report = import.await.ok(200);
+        assert_eq!((&report["created"], &report["rejected"]), (&json!(1), &json!(0)), "{report}");
+    }
+    let movie = text(&examples.send(admin, "create_movie", "", &[]).await, "id");
+    examples.send(admin, "update_movie", &movie, &[]).await;
+    let cinema = text(&examples.send(admin, "create_cinema", "", &[]).await, "id");
+    examples.send(admin, "update_cinema", &cinema, &[]).await;
+    let hall = text(&examples.send(admin, "create_hall", &cinema, &[]).await, "id");
+    let ids = [("hall_id", hall.as_str()), ("movie_id", movie.as_str())];
+    let show = text(&examples.send(admin, "create_show", "", &ids).await, "id");
+    // The show keeps the layout with which it was created.
+    examples.send(admin, "replace_hall_layout", &hall, &[]).await;
+    for name in ["change_show", "block_seats", "unblock_seats"] {
+        examples.send(admin, name, &show, &[]).await;
+    }
+    for name in ["list_movies", "list_cinemas", "list_shows", "get_takings"] {
+        examples.send(admin, name, &cinema, &[]).await;
+    }
+    show
+}
+
+async fn sell(examples: &mut Examples, world: &World, admin: &Client, show: &str) {
+    let customer = world.customer(REGION).await.client;
+    let unpaid = text(&examples.send(&customer, "create_reservation", show, &[]).await, "id");
+    examples.send(&customer, "change_reservation", &unpaid, &[]).await;
+    examples.send(&customer, "cancel_reservation", &unpaid, &[]).await;
+
+    let for_guest = json!({"seats": [{"seat": "A1"}], "guest": true});
+    let sold =
+        text(&admin.post_once(&format!("/v1/shows/{show}/reservations"), for_guest).await.ok(201), "id");
+    let payment = text(&examples.send(admin, "create_payment", &sold, &[]).await, "id");
+    examples.send(admin, "send_confirmation", &sold, &[]).await;
+    let tickets = fixtures::ticket_tokens(admin, &fixtures::reservation_now(admin, &sold).await).await;
+    examples.send(admin, "create_check_in", show, &[("ticket", &tickets["A1"])]).await;
+    examples.send(admin, "move_seats", &sold, &[]).await;
+    examples.send(admin, "create_refund", &payment, &[]).await;
+
+    // A manual refund needs money that the provider did not refund.
+    let held = fixtures::reserve(&customer, show, &["C1"]).await;
+    let payment = text(&fixtures::pay(&customer, &held, "tok_refund_refused").await.ok(201), "id");
+    examples.send(admin, "create_refund", &payment, &[]).await;
+    wait_until("the refund to fail", DEADLINE, async || {
+        let refunds = customer.get(&format!("/v1/payments/{payment}/refunds")).await.ok(200);
+        (refunds["items"][0]["status"] == "failed").then_some(())
+    })
+    .await;
+    examples.send(admin, "create_manual_refund", &payment, &[]).await;
+}
+
+async fn use_account(examples: &mut Examples, world: &World) {
+    let anonymous = world.gateway(REGION);
+    examples.send(&anonymous, "sign_up", "", &[]).await;
+    let token = mailed_token(world, "verify").await;
+    examples.send(&anonymous, "verify_email", "", &[("token", &token)]).await;
+    let user = signed_in(&anonymous, &examples.send(&anonymous, "create_token", "", &[]).await);
+    examples.send(&user, "update_me", "", &[]).await;
+    let code = from_messages(world, "sms", |message| {
+        let message = text(&serde_json::from_str(message).ok()?, "text");
+        message.split(|c: char| !c.is_ascii_digit()).find(|word| word.len() == 6).map(str::to_owned)
+    })
+    .await;
+    examples.send(&user, "verify_phone", "", &[("code", &code)]).await;
+    examples.send(&user, "change_password", "", &[]).await;
+    examples.send(&anonymous, "forgot_password", "", &[]).await;
+    let token = mailed_token(world, "reset").await;
+    examples.send(&anonymous, "reset_password", "", &[("token", &token)]).await;
+    let user = signed_in(&anonymous, &examples.send(&anonymous, "create_token", "", &[]).await);
+    examples.send(&user, "delete_me", "", &[]).await;
+}
+
+async fn buy_as_guest(examples: &mut Examples, world: &World, show: &str) {
+    let anonymous = world.gateway(REGION);
+    let guest = signed_in(&anonymous, &examples.send(&anonymous, "open_guest_session", "", &[]).await);
+    fixtures::buy(&guest, show, &["D1"]).await;
+    let token = mailed_token(world, "tickets").await;
+    examples.send(&anonymous, "send_guest_links", "", &[]).await;
+    let tokens = examples.send(&anonymous, "open_guest_session_by_mail", "", &[("token", &token)]).await;
+    examples.send(&signed_in(&anonymous, &tokens), "set_guest_password", "", &[]).await;
+}
+
+async fn administer(examples: &mut Examples, world: &World, admin: &Client, show: &str) {
+    examples.send(admin, "set_user_roles", &world.customer(REGION).await.id, &[]).await;
+    for name in ["create_api_key", "remove_policy", "add_policy", "cancel_show", "move_show"] {
+        examples.send(admin, name, show, &[]).await;
+    }
+    // The body is valid, but the only region of this platform is up. The journey `given-up` gives a region up.
+    examples.requests(admin, "give_up_region", REGION, &[]).remove(0).await.problem(409, "region-not-down");
+
+    let secret = SigningSecret::text(world.secret("provider-webhook-secret").as_bytes());
+    let (name, now) = ("receive_payment_webhook", jiff::Timestamp::now().as_second());
+    let signature =
+        SigningSecret::parse(&secret).unwrap().sign("1", now, examples.json(name).to_string().as_bytes());
+    let webhook = examples.requests(&world.gateway(REGION), name, "test", &[]).remove(0);
+    let webhook = webhook.header("webhook-id", "1").header("webhook-timestamp", &now.to_string());
+    let response = webhook.header("webhook-signature", &signature).await;
+    assert_eq!(response.code(), 204, "{response}");
+}
+
+fn signed_in(anonymous: &Client, tokens: &Value) -> Client {
+    anonymous.with_token(&text(tokens, "access_token"))
+}
+
+/// The token in the link to this page, from a mail to the address of the examples.
+async fn mailed_token(world: &World, page: &str) -> String {
+    from_messages(world, "mail", |mail| {
+        let mail = mail.replace("\r\n", "\n").replace("=\n", "").replace("=3D", "=");
+        let link = mail.lines().find(|line| line.contains(&format!("/account/{page}")))?;
+        let token = link.split_once("token=")?.1;
+        mail.contains("To: ann@example.org\n").then(|| token.to_owned())
+    })
+    .await
+}
+
+/// Waits until `find` returns a value for a file in this folder of sent messages.
+async fn from_messages(world: &World, folder: &str, find: impl Fn(&str) -> Option<String>) -> String {
+    wait_until(&format!("a message in {folder}"), DEADLINE, async || {
+        let mut files = std::fs::read_dir(world.data.join(folder)).into_iter().flatten().flatten();
+        files.find_map(|file| find(&std::fs::read_to_string(file.path()).ok()?))
+    })
+    .await
+}
