@@ -6,6 +6,7 @@ use std::collections::HashMap;
 use std::net::{Ipv4Addr, SocketAddrV4};
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
+use std::time::Instant;
 
 /// The two ends of a connection: the caller's address and the address that it connected to.
 type Ends = (SocketAddrV4, SocketAddrV4);
@@ -14,29 +15,36 @@ type Ends = (SocketAddrV4, SocketAddrV4);
 pub struct ConnectionOwners {
     /// The platform's data folder.
     data: PathBuf,
+    last_scan: Mutex<Scan>,
+}
+
+#[derive(Default)]
+struct Scan {
+    started: Option<Instant>,
     /// Connections that were found but not looked up yet. Each is removed when it is looked up, because its addresses
     /// may be reused later.
-    seen: Mutex<HashMap<Ends, String>>,
+    parts: HashMap<Ends, String>,
 }
 
 impl ConnectionOwners {
     pub fn new(data: PathBuf) -> Self {
-        Self { data, seen: Mutex::default() }
+        Self { data, last_scan: Mutex::default() }
     }
 
     /// The part of the platform (`regional-eu`, `global`) that opened the connection, or `None` if the caller is not
     /// a part of it. Reads files, which takes some milliseconds.
     pub fn part(&self, caller: SocketAddrV4, here: SocketAddrV4) -> Option<String> {
-        // After waiting for the lock, the connection may have been found already by the previous holder.
-        let mut seen = self.seen.lock().ok()?;
-        if let Some(part) = seen.remove(&(caller, here)) {
-            return Some(part);
+        let (ends, accepted) = ((caller, here), Instant::now());
+        let mut last = self.last_scan.lock().ok()?;
+        // Customers' connections are in no scan. If each caused a scan of its own, connections would queue here, time
+        // out, and be replaced by even more. So one scan serves all connections that existed when it started.
+        if !last.parts.contains_key(&ends) && last.started.is_none_or(|started| started <= accepted) {
+            *last = Scan { started: Some(Instant::now()), parts: self.scan()? };
         }
-        *seen = self.look()?;
-        seen.remove(&(caller, here))
+        last.parts.remove(&ends)
     }
 
-    fn look(&self) -> Option<HashMap<Ends, String>> {
+    fn scan(&self) -> Option<HashMap<Ends, String>> {
         let servers = self.data.join("servers").canonicalize().ok()?;
         let connections = connections(&std::fs::read_to_string("/proc/net/tcp").ok()?);
         let mut parts = HashMap::new();
