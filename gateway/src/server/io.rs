@@ -2,7 +2,7 @@
 
 use std::future::Future;
 use std::io;
-use std::pin::Pin;
+use std::pin::{Pin, pin};
 use std::sync::Arc;
 use std::task::{Context, Poll, ready};
 use std::time::Duration;
@@ -12,6 +12,10 @@ use tokio::time::Sleep;
 
 use super::framing::{DetectedError, FramingParser};
 
+/// After this many bytes a connection yields to the others of its worker. tokio's own limit counts reads and allows
+/// megabytes, so a flood of tiny HTTP/2 frames would block the worker until load shedding rejects other clients.
+const BYTES_PER_TURN: usize = 8 * 1024;
+
 pub struct CheckedStream<T> {
     inner: T,
     parser: FramingParser,
@@ -20,6 +24,8 @@ pub struct CheckedStream<T> {
     write_timeout: Duration,
     /// Set only while a write is pending.
     timer: Option<Pin<Box<Sleep>>>,
+    /// Bytes read since the last read that was pending.
+    read_in_turn: usize,
 }
 
 impl<T> CheckedStream<T> {
@@ -29,7 +35,14 @@ impl<T> CheckedStream<T> {
         write_timeout: Duration,
         max_head_bytes: usize,
     ) -> Self {
-        Self { inner, parser: FramingParser::new(max_head_bytes), detected, write_timeout, timer: None }
+        Self {
+            inner,
+            parser: FramingParser::new(max_head_bytes),
+            detected,
+            write_timeout,
+            timer: None,
+            read_in_turn: 0,
+        }
     }
 
     /// Starts the timer when a write becomes pending, and turns the write into an error when the timer expires.
@@ -48,8 +61,14 @@ impl<T> CheckedStream<T> {
 impl<T: AsyncRead + Unpin> AsyncRead for CheckedStream<T> {
     fn poll_read(self: Pin<&mut Self>, cx: &mut Context<'_>, buf: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
         let this = self.get_mut();
+        let read_in_turn = std::mem::take(&mut this.read_in_turn);
+        if read_in_turn >= BYTES_PER_TURN {
+            // Unlike `wake_by_ref`, this lets the runtime check timers and sockets first.
+            ready!(pin!(tokio::task::yield_now()).poll(cx));
+        }
         let before = buf.filled().len();
         ready!(Pin::new(&mut this.inner).poll_read(cx, buf))?;
+        this.read_in_turn = read_in_turn + buf.filled().len() - before;
         this.parser.parse(&buf.filled()[before..], &this.detected);
         Poll::Ready(Ok(()))
     }
