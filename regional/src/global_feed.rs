@@ -215,6 +215,7 @@ impl RegionFollower {
     async fn keep(&self, updates: Vec<(Update, bool)>, position: i64, now: Timestamp) -> anyhow::Result<()> {
         let mut client = self.kept.pool.get().await?;
         let transaction = client.transaction().await?;
+        let mut movies = Vec::new();
         for (update, sound) in updates {
             match update.update {
                 Some(Kind::Policy(policy)) if sound => keep_policy(&transaction, &policy).await?,
@@ -225,10 +226,17 @@ impl RegionFollower {
                 Some(Kind::Revocation(revocation)) if sound => {
                     keep_revocation(&transaction, &revocation, now).await?;
                 }
-                Some(Kind::Movie(movie)) => keep_movie(&transaction, movie).await?,
+                Some(Kind::Movie(movie)) => movies.push(keep_movie(&transaction, movie)),
                 _ => {}
             }
         }
+        // Pipelined: with a round trip for each film, an import would delay the revocations behind it. The first film
+        // prepares the statement for the others.
+        let mut movies = movies.into_iter();
+        if let Some(first) = movies.next() {
+            first.await?;
+        }
+        futures::future::try_join_all(movies).await?;
         let advance = transaction
             .prepare_cached("UPDATE feed_state SET position = greatest(position, $1), heard_at = $2")
             .await?;

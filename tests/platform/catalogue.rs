@@ -94,6 +94,16 @@ async fn cinemas(world: &World, region: &str) {
 
 async fn films(world: &World) {
     let gateways = [world.gateway("eu"), world.gateway("us"), world.gateway("ap")];
+    // On a slow machine the launcher does not wait until the feed has delivered all films.
+    wait_until("all films in every region", Duration::from_secs(120), async || {
+        let mut stored = BTreeSet::new();
+        for url in world.run().postgres.values() {
+            let db = migrations::pool(url, 1).unwrap().get().await.unwrap();
+            stored.insert(db.query_one("SELECT count(*) FROM movies", &[]).await.unwrap().get::<_, i64>(0));
+        }
+        (stored.len() == 1).then_some(())
+    })
+    .await;
     let mut counts = Vec::new();
     for gateway in &gateways {
         let films = all(gateway, "/v1/movies").await;
