@@ -31,6 +31,15 @@ pub fn built() -> anyhow::Result<PathBuf> {
     // Uses the features of a test build, so that nothing is compiled twice.
     command.args(["test", "--no-run", "--quiet", "--locked", "--package", "marquee", "--test", "platform"]);
     command.arg("--target-dir").arg(target).current_dir(Path::new(env!("CARGO_MANIFEST_DIR")));
+    // cargo sets these for the running test. Some build scripts watch them, and their crates would be built again.
+    for (name, _) in std::env::vars_os() {
+        if name
+            .to_str()
+            .is_some_and(|name| name.starts_with("CARGO_PKG_") || name.starts_with("CARGO_MANIFEST_"))
+        {
+            command.env_remove(name);
+        }
+    }
     if !cfg!(debug_assertions) {
         command.arg("--release");
     }
