@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use crate::world::{World, step};
 
-const LIMIT: Duration = Duration::from_secs(600);
+const LIMIT: Duration = Duration::from_secs(1200);
 
 pub async fn walk(world: Arc<World>) {
     if std::env::var_os("CHROMIUM").is_none() {

@@ -1,7 +1,7 @@
 //! End-to-end tests of whole platforms, through their public interfaces. One test starts three regions with the
 //! launcher that `marquee up` uses and runs the journeys (test scenarios) in order; another starts a single region
 //! whose reservations expire within seconds; a third searches the logs of a region for secrets; a fourth uses a region as
-//! integrators do, with the examples of the API document and with generated clients.
+//! integrators do, with the examples of the API document and with generated clients; a fifth runs the browser tests.
 //!
 //! - `E2E_JOURNEYS=tokens,roles` runs only these journeys.
 //! - `E2E_SEED=n` repeats the random choices of an earlier run.
@@ -80,7 +80,6 @@ const JOURNEYS: &[(&str, Journey)] = journeys! {
     "readme" => readme::walk,
     "schema" => schema::walk,
     "erasure" => erasure::walk,
-    "browser" => browser::walk,
     "services" => services::walk,
     "operations" => operations::walk,
     "given-up" => given_up::walk,
@@ -106,6 +105,10 @@ fn options(regions: &[&str], data: &Path, demo: bool, hold_secs: Option<u64>) ->
 /// The program under test: the one built with the tests, or `E2E_PROGRAM`, such as a release build to be measured.
 fn program() -> PathBuf {
     std::env::var_os("E2E_PROGRAM").unwrap_or_else(|| env!("CARGO_BIN_EXE_marquee").into()).into()
+}
+
+fn is_selected(journey: &str) -> bool {
+    std::env::var("E2E_JOURNEYS").ok().is_none_or(|selected| selected.split(',').any(|name| name == journey))
 }
 
 fn seed() -> u64 {
@@ -165,13 +168,14 @@ impl DataFolder {
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn three_regions() {
     let _lock = PLATFORM_LOCK.lock().await;
+    if !JOURNEYS.iter().any(|(name, _)| is_selected(name)) {
+        return;
+    }
     let folder = DataFolder::new("three-regions");
     let world = start(options(&["eu", "us", "ap"], &folder.path, true, None), seed()).await;
     let world = Arc::new(world);
-    let selected = std::env::var("E2E_JOURNEYS").ok();
-    let chosen = |name: &str| selected.as_ref().is_none_or(|w| w.split(',').any(|part| part == name));
     let mut failed = Vec::new();
-    for (name, walk) in JOURNEYS.iter().filter(|(name, _)| chosen(name)) {
+    for (name, walk) in JOURNEYS.iter().filter(|(name, _)| is_selected(name)) {
         step(&format!("journey: {name}"));
         let started = Instant::now();
         // In a task of its own, so that a panic ends only this journey and the platform is still stopped.
@@ -192,7 +196,7 @@ async fn three_regions() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn one_region_with_expiring_reservations() {
     let _lock = PLATFORM_LOCK.lock().await;
-    if std::env::var("E2E_JOURNEYS").is_ok_and(|selected| !selected.split(',').any(|w| w == "expiry")) {
+    if !is_selected("expiry") {
         return;
     }
     let folder = DataFolder::new("one-region");
@@ -208,7 +212,7 @@ async fn one_region_with_expiring_reservations() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn one_region_without_secrets_in_logs() {
     let _lock = PLATFORM_LOCK.lock().await;
-    if std::env::var("E2E_JOURNEYS").is_ok_and(|selected| !selected.split(',').any(|w| w == "logs")) {
+    if !is_selected("logs") {
         return;
     }
     let folder = DataFolder::new("logs");
@@ -219,7 +223,7 @@ async fn one_region_without_secrets_in_logs() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn one_region_for_integrators() {
     let _lock = PLATFORM_LOCK.lock().await;
-    if std::env::var("E2E_JOURNEYS").is_ok_and(|selected| !selected.split(',').any(|w| w == "integrators")) {
+    if !is_selected("integrators") {
         return;
     }
     let folder = tempfile::Builder::new().prefix("marquee-test-").tempdir().unwrap();
@@ -231,6 +235,23 @@ async fn one_region_for_integrators() {
     }
     stop(&world).await;
     assert!(result.is_ok(), "a journey failed (seed {}); see the panic above", world.seed);
+}
+
+/// A separate platform, because schemathesis changes and deletes films at random and uses up the limits on mails.
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+async fn three_regions_in_a_browser() {
+    let _lock = PLATFORM_LOCK.lock().await;
+    if !is_selected("browser") {
+        return;
+    }
+    let folder = DataFolder::new("browser");
+    let world = Arc::new(start(options(&["eu", "us", "ap"], &folder.path, true, None), seed()).await);
+    let result = tokio::spawn(browser::walk(world.clone())).await;
+    if result.is_err() {
+        print_error_logs(&folder.path);
+    }
+    stop(&world).await;
+    assert!(result.is_ok(), "the browser tests failed; see the panic above");
 }
 
 /// Prints the errors that the services logged, since the logs are removed with the data folder.

@@ -4,7 +4,8 @@ import type { Problem } from './problem.ts';
 
 /** Longer waits are reported as errors. */
 const LONGEST_WAIT_SECONDS = 30;
-const MAX_ATTEMPTS = 6;
+/** About 25 seconds in all, which covers the restart of a gateway. */
+const MAX_ATTEMPTS = 7;
 
 /** `once`: a repeat could act twice, so it is sent only if the server rejected the request without processing it. */
 export type Repeatable = 'always' | 'once';

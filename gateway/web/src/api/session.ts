@@ -3,6 +3,7 @@
 
 import { chosenLanguage } from '../text/language.ts';
 import { networkProblem, Problem, problemOf } from './problem.ts';
+import { waitSeconds } from './retry.ts';
 import { store, stored } from './storage.ts';
 import { createStore } from './store.ts';
 
@@ -39,8 +40,15 @@ export const continueAsGuest = (email: string, name: string) => begin({ guest: {
 /** `token` is that of a link in a mail about a guest's order. */
 export const openByMail = (token: string) => begin({ mail_token: token });
 
-async function begin(wanted: object): Promise<void> {
-  keep(await request('POST', '/session', wanted));
+async function begin(wanted: object, attempt = 1): Promise<void> {
+  try {
+    keep(await request('POST', '/session', wanted));
+  } catch (error) {
+    const seconds = error instanceof Problem ? waitSeconds(error, attempt, 'once', Math.random()) : undefined;
+    if (seconds === undefined) throw error;
+    await new Promise(done => setTimeout(done, seconds * 1000));
+    await begin(wanted, attempt + 1);
+  }
 }
 
 export async function signOut(): Promise<void> {

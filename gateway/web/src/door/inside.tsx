@@ -11,7 +11,7 @@ import { Dialog } from '../ui/dialog.tsx';
 import { Field } from '../ui/field.tsx';
 import { useSubmit } from '../ui/hooks.ts';
 import { tokenOf } from './admit.ts';
-import { markScan } from './lists.ts';
+import { refreshTicket } from './lists.ts';
 import type { DoorList } from './memory.ts';
 
 interface Props {
@@ -30,7 +30,7 @@ export function Inside({ list, ticket: { id, seat }, onDone }: Props) {
     await once(`scan.${id}`, scan, nonce =>
       call('post', '/v1/shows/{id}/check-ins', { path: { id: list.id }, body: { ...scan, nonce } }),
     );
-    await markScan(list, id, purpose);
+    await refreshTicket(list, id);
     ask(false);
     onDone();
   };

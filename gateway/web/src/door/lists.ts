@@ -1,6 +1,7 @@
 // Loads what the device needs to decide without the server.
 
 import { call, read } from '../api/client.ts';
+import type { Ticket } from '../api/types.ts';
 import { allPages } from '../staff/frame/lists.ts';
 import { type DoorList, keepList, keptList, waitingAdmissions } from './memory.ts';
 import type { KnownTicket } from './verdict.ts';
@@ -47,10 +48,11 @@ export async function markAdmitted(
   await keepList(list);
 }
 
-/** Records in the list that a visitor left, or that the last scan of the ticket was undone. */
-export async function markScan(list: DoorList, ticket: string, purpose: 'exit' | 'undo'): Promise<void> {
-  const known = list.tickets.find(({ id }) => id === ticket);
+/** Reads a ticket's state into the list, after its visitor left or its last scan was undone. */
+export async function refreshTicket(list: DoorList, id: string): Promise<void> {
+  const known = list.tickets.find(ticket => ticket.id === id);
   if (!known) return;
-  Object.assign(known, purpose === 'exit' ? { outside: true } : { status: 'valid', outside: false, at: undefined });
+  const { status, outside } = (await call('get', '/v1/tickets/{id}', { path: { id } })) as Ticket;
+  Object.assign(known, { status, outside, at: status === 'valid' ? undefined : known.at });
   await keepList(list);
 }

@@ -100,7 +100,8 @@ export function Scanner({ showId, shows }: { showId: string; shows: Show[] }) {
   const scanned = known.tickets.find(({ id, outside }) => id === verdict?.verdict.ticket && !outside);
   const afterChange = () => {
     setVerdict(undefined);
-    void list.reload();
+    // `known` contains the change. The server's list may contain it only later.
+    list.update(() => known);
   };
   return (
     <>

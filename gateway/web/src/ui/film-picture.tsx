@@ -6,14 +6,13 @@ interface Props {
   movieId?: string;
 }
 
-/** The poster of a show's film. It is loaded when the browser has nothing better to do, and may be missing. */
+/** The poster of a show's film. It is loaded after the page's content, and may be missing. */
 export function FilmPicture({ showId, movieId }: Props) {
   const host = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const load = () =>
       import('./poster/late.tsx').then(({ fill }) => fill(host.current!, showId, movieId)).catch(() => undefined);
-    // Safari lacks `requestIdleCallback`.
-    const timer = setTimeout(() => ('requestIdleCallback' in globalThis ? requestIdleCallback(load) : load()), 500);
+    const timer = setTimeout(load, 500);
     return () => clearTimeout(timer);
   }, [showId]);
   return <div ref={host} class="film-picture" />;

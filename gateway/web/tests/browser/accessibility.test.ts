@@ -3,24 +3,23 @@
 import { test } from 'node:test';
 
 import { check } from './axe.ts';
-import { base, findShow, giveName, here, visit } from './browser.ts';
-
-const get = async (path: string) => (await fetch(base + path)).json();
-const firstOf = async (list: string) => ((await get(`${list}limit=1`)) as { items: { id: string }[] }).items[0]!.id;
+import { giveName, visit } from './browser.ts';
+import { awkwardProgramme } from './fixtures.ts';
 
 test('customer pages have no accessibility faults', async () => {
-  const page = await visit('/');
-  const show = `/shows/${await findShow(5)}`;
+  const { film, cinema, show } = await awkwardProgramme();
+  const page = await visit('about:blank');
   for (const address of [
     '/',
-    `/films/${await firstOf(`/v1/movies?showing_in=${here}&`)}`,
-    `/cinemas/${await firstOf('/v1/cinemas?')}`,
+    `/films/${film.id}`,
+    `/cinemas/${cinema.id}`,
     '/sign-in',
     '/sign-in?new',
     '/account/reset?token=x',
+    '/account/verify?token=x',
     '/reservations',
     '/no-such-page',
-    show,
+    `/shows/${show}`,
   ]) {
     await page.goto(address);
     await page.locator('#main h1').first().waitFor();
@@ -39,6 +38,12 @@ test('customer pages have no accessibility faults', async () => {
     .getByRole('img', { name: /QR code/ })
     .first()
     .waitFor();
+  await page.getByRole('button', { name: 'Cancel tickets' }).click();
+  await page.getByRole('checkbox').first().uncheck();
+  await page.locator('.quote').getByText('€12.50').waitFor();
+  await check(page, 'cancellation');
+  await page.getByRole('dialog').locator('.primary').click();
+  await page.locator('.ticket:not(.valid)').waitFor();
   await check(page, 'tickets');
   await page.goto('/reservations');
   await page.locator('.booking').first().waitFor();

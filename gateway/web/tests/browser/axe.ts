@@ -15,11 +15,23 @@ export async function check(page: Page, name: string): Promise<void> {
   await page.setViewportSize(PHONE);
   // Of all rules, only those for colours depend on the colour scheme.
   faults.push(...(await analyze(page, `${name}, dark on a phone`, 'color-contrast')));
-  const isTooWide = await page.evaluate(() => document.documentElement.scrollWidth > innerWidth);
+  const tooWide = await page.evaluate(overflowing);
   await page.emulateMedia({ colorScheme: null });
   await page.setViewportSize(size);
   assert.equal(faults.join('\n'), '');
-  assert.equal(isTooWide, false, `${name} is wider than a phone's screen`);
+  assert.equal(tooWide, undefined, `${name} is wider than a phone's screen: ${tooWide}`);
+}
+
+/** Runs in the page. If it scrolls sideways, returns the last elements that reach beyond the window. */
+async function overflowing(): Promise<string | undefined> {
+  // The seat map adapts to a new size in the frame after it has observed it.
+  for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
+  if (document.documentElement.scrollWidth <= innerWidth) return undefined;
+  return [...document.querySelectorAll('body *:not(svg *)')]
+    .filter(element => element.getBoundingClientRect().left + element.scrollWidth > innerWidth)
+    .slice(-3)
+    .map(element => element.outerHTML.slice(0, 140))
+    .join('\n');
 }
 
 async function analyze(page: Page, name: string, rule?: string): Promise<string[]> {

@@ -5,17 +5,11 @@ import { join } from 'node:path';
 import { after, afterEach } from 'node:test';
 import { type BrowserContext, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 
+import { base, here, PATIENCE_SECONDS } from './api.ts';
 import { accountOf } from './platform.ts';
-
-export const base = process.env.MARQUEE_WEB_URL ?? 'http://localhost:9300';
-/** The region of that gateway. */
-export const { region: here } = (await (await fetch(`${base}/v1/regions/nearest`)).json()) as { region: string };
 
 /** What the browser's camera shows, in the format y4m. It is read when a page starts the camera. */
 export const cameraFile = join(tmpdir(), `marquee-camera-${process.pid}.y4m`);
-
-/** Long, because the platform and the browser may share a busy machine. */
-const PATIENCE_SECONDS = 30;
 
 const browser = await chromium.launch({
   executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
@@ -41,6 +35,7 @@ export async function visit(path: string, options: BrowserContextOptions = {}): 
   const context = await browser.newContext({
     baseURL: base,
     locale: 'en-GB',
+    timezoneId: 'Europe/London',
     viewport: { width: 1280, height: 900 },
     reducedMotion: 'reduce',
     ...options,
@@ -69,28 +64,6 @@ export async function visitAs(role: string, path: string, options: BrowserContex
   return page;
 }
 
-interface Listed {
-  id: string;
-  hall_name: string;
-  starts_at: string;
-  availability: { free: number; total: number };
-}
-
-/**
- * A large hall's show from tomorrow on without bookings; `skip` gives each test its own. Without a region, the show is in
- * that of the gateway.
- */
-export async function findShow(skip: number, region?: string): Promise<string> {
-  const from = new Date(Date.now() + 86_400_000).toISOString();
-  const answer = await fetch(`${base}/v1/shows?limit=200&from=${from}`, {
-    headers: region ? { 'x-region': region } : {},
-  });
-  const { items } = (await answer.json()) as { items: Listed[] };
-  const empty = items.filter(({ availability: { free, total } }) => free === total && total > 150);
-  if (!empty[skip]) throw new Error(`of ${items.length} shows, only ${empty.length} are in large halls and empty`);
-  return empty[skip].id;
-}
-
 /** Continues as a guest. Returns the email address. */
 export async function giveName(page: Page): Promise<string> {
   const email = `ann${Date.now()}${Math.floor(Math.random() * 1000)}@example.org`;
@@ -103,11 +76,9 @@ export async function giveName(page: Page): Promise<string> {
 export const seat = (page: Page, row: string, number: number) =>
   page.getByRole('gridcell', { name: new RegExp(`^Row ${row}, seat ${number},`) });
 
-/** Waits for a condition that the page's content does not show. */
-export async function until(condition: () => Promise<boolean>, seconds = PATIENCE_SECONDS): Promise<void> {
-  const end = Date.now() + seconds * 1000;
-  while (!(await condition())) {
-    if (Date.now() > end) throw new Error(`still not so after ${seconds} s: ${condition}`);
-    await new Promise(done => setTimeout(done, 50));
-  }
+/** Selects the cinema of the staff pages, and the day on pages that show one. */
+export async function workAt(page: Page, cinema: { id: string }, day?: string): Promise<void> {
+  await page.getByLabel('Cinema', { exact: true }).selectOption(cinema.id);
+  await page.waitForFunction(id => localStorage.getItem('marquee.workplace')?.includes(id), cinema.id);
+  if (day) await page.getByLabel('Day', { exact: true }).and(page.locator('input')).fill(day);
 }

@@ -4,13 +4,14 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 
-import { cameraFile, findShow, visitAs } from './browser.ts';
-import { get, sell } from './sales.ts';
+import { get, until } from './api.ts';
+import { cameraFile, visitAs } from './browser.ts';
+import { newShow, sell } from './fixtures.ts';
 
 /** Writes the film that the browser's camera shows: ten pictures of the QR code, in shades of grey. */
 async function film(ticket: string): Promise<void> {
   const [width, height] = [640, 480];
-  const svg = await (await get(`/v1/tickets/${ticket}.svg`)).text();
+  const svg = await get<string>(`/v1/tickets/${ticket}.svg`);
   const size = Number(/width="(\d+)"/.exec(svg)![1]);
   const picture = Buffer.alloc(width * height, 235);
   // Each dark module of the code is a square in the picture's path.
@@ -25,8 +26,20 @@ async function film(ticket: string): Promise<void> {
   writeFileSync(cameraFile, Buffer.concat([Buffer.from(head), ...Array<Buffer>(10).fill(frame)]));
 }
 
+/** Runs in the page: whether it is saved, and has uploaded an admission that it decided alone because the server was slow. */
+async function isReadyForOffline(): Promise<boolean> {
+  const result = <T>(request: IDBRequest<T>) =>
+    new Promise<T>(done => (request.onsuccess = () => done(request.result)));
+  const database = await result(indexedDB.open('door'));
+  const waiting = await result(database.transaction('admissions').objectStore('admissions').count());
+  database.close();
+  return (
+    waiting === 0 && !!navigator.serviceWorker.controller && !!(await caches.match('/staff/door', { ignoreVary: true }))
+  );
+}
+
 test('tickets are admitted by camera, and without a network by their code', async () => {
-  const show = await findShow(8);
+  const show = await newShow();
   const { tickets, reference } = await sell(show, 2);
   const [first, second] = tickets.map(({ id }) => id);
   await film(first!);
@@ -36,12 +49,12 @@ test('tickets are admitted by camera, and without a network by their code', asyn
   await page.getByRole('button', { name: 'Start the camera' }).click();
   await page.getByText('Welcome').waitFor();
   await page.getByText('1 of 2 tickets admitted').waitFor();
-  await page.waitForFunction(async () => (await (await caches.open('door')).keys()).length > 5);
+  await until(() => page.evaluate(isReadyForOffline));
 
   await page.context().setOffline(true);
   await page.reload();
   const type = async (ticket: string) => {
-    const { token } = (await (await get(`/v1/tickets/${ticket}`)).json()) as { token: string };
+    const { token } = await get<{ token: string }>(`/v1/tickets/${ticket}`);
     await page.getByLabel('Code of the booking').fill(token);
     await page.keyboard.press('Enter');
   };
@@ -50,6 +63,7 @@ test('tickets are admitted by camera, and without a network by their code', asyn
   await page.getByText('1 admission waits for a connection.').waitFor();
   await page.getByRole('button', { name: 'Start the camera' }).click();
   await page.getByText('Already admitted').waitFor();
+  await page.getByRole('button', { name: 'Stop' }).click();
   await page.getByLabel('Code of the booking').fill('no ticket at all');
   await page.keyboard.press('Enter');
   await page.getByText('Not a ticket').waitFor();
@@ -57,7 +71,7 @@ test('tickets are admitted by camera, and without a network by their code', asyn
   await page.context().setOffline(false);
   await page.waitForFunction(() => !document.querySelector('.door')!.textContent.includes('waits'));
   const stateOf = async (ticket: string) => {
-    const { status, outside } = (await (await get(`/v1/tickets/${ticket}`)).json()) as Record<string, unknown>;
+    const { status, outside } = await get<Record<string, unknown>>(`/v1/tickets/${ticket}`);
     return outside ? 'outside' : status;
   };
   assert.equal(await stateOf(second!), 'admitted');
@@ -67,7 +81,6 @@ test('tickets are admitted by camera, and without a network by their code', asyn
     await page.getByLabel('Code of the booking').fill(reference);
     await page.keyboard.press('Enter');
   };
-  await page.getByRole('button', { name: 'Stop' }).click();
   await find();
   const left = page.getByRole('button', { name: /leaves and will return/ });
   await left.first().click();

@@ -4,9 +4,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 
-import { findShow, giveName, here, seat, visit, visitAs } from './browser.ts';
+import { get, here, until } from './api.ts';
+import { giveName, seat, visit, visitAs } from './browser.ts';
+import { newShow, sell } from './fixtures.ts';
 import { stopGateway } from './platform.ts';
-import { get, sell } from './sales.ts';
 
 const tickets = (page: Page) => page.getByRole('img', { name: /QR code/ });
 const payButton = (page: Page) => page.getByRole('button', { name: /^Pay/ });
@@ -31,7 +32,7 @@ async function hold(page: Page, row: string, number: number): Promise<void> {
 }
 
 test('a choice survives a reload, a hold a reload and the back button', async () => {
-  const page = await visit(`/shows/${await findShow(10)}`);
+  const page = await visit(`/shows/${await newShow()}`);
   await seat(page, 'D', 3).click();
   await page.reload();
   await page.getByRole('button', { name: 'Remove seat D3' }).waitFor();
@@ -49,7 +50,7 @@ test('a choice survives a reload, a hold a reload and the back button', async ()
 });
 
 test('a reservation in two tabs is paid once', async () => {
-  const page = await visit(`/shows/${await findShow(10)}`);
+  const page = await visit(`/shows/${await newShow()}`);
   await hold(page, 'D', 5);
   const other = await page.context().newPage();
   await other.goto(page.url());
@@ -61,12 +62,13 @@ test('a reservation in two tabs is paid once', async () => {
 });
 
 test('a payment whose response is lost is not repeated, also after a reload', async () => {
-  const page = await visit(`/shows/${await findShow(10)}`);
+  const page = await visit(`/shows/${await newShow()}`);
   await hold(page, 'D', 7);
-  const payments: string[] = [];
+  const keys = new Set<string | undefined>();
   await page.route('**/payments', async route => {
     if (route.request().method() !== 'POST') return route.continue();
-    payments.push(((await (await route.fetch()).json()) as { id: string }).id);
+    keys.add(route.request().headers()['idempotency-key']);
+    await until(async () => (await route.fetch()).ok());
     await page.context().setOffline(true);
     await route.abort();
   });
@@ -75,22 +77,36 @@ test('a payment whose response is lost is not repeated, also after a reload', as
   await page.context().setOffline(false);
   await page.reload();
   await tickets(page).waitFor();
-  assert.equal(payments.length, 1);
+  assert.equal(keys.size, 1);
 });
 
 test('while the bank has not answered, the page asks not to pay again', async () => {
-  const page = await visit(`/shows/${await findShow(10)}`);
+  const page = await visit(`/shows/${await newShow()}`);
+  await hold(page, 'D', 8);
+  // This payment stays pending, however slow the browser is.
+  await page.route('**/payments', route => {
+    const body = route.request().postDataJSON() as object | null;
+    return route.continue(body ? { postData: { ...body, token: 'tok_abandoned' } } : {});
+  });
+  await payButton(page).click();
+  await page.getByText('Please do not pay again.').waitFor();
+  await page.reload();
+  await page.getByText('Please do not pay again.').waitFor();
+  assert.equal(await payButton(page).count(), 0);
+});
+
+test('when the bank answers late, the tickets appear without a reload', async () => {
+  const page = await visit(`/shows/${await newShow()}`);
   await hold(page, 'D', 8);
   await page.getByLabel('Card whose bank answers late').check();
   await payButton(page).click();
-  await page.getByText('Please do not pay again.').waitFor();
   await tickets(page).waitFor();
 });
 
 for (const days of [-4, 4]) {
   test(`a clock that is wrong by ${days} days does no harm`, async () => {
     // One of the devices believes that the show is over.
-    const page = await visitWithClock(days, `/shows/${await findShow(10)}`);
+    const page = await visitWithClock(days, `/shows/${await newShow()}`);
     await hold(page, 'D', days > 0 ? 9 : 10);
     assert.match((await page.getByRole('timer').textContent())!, /^[5-9]:|^\d\d:/);
     await payButton(page).click();
@@ -102,15 +118,18 @@ for (const days of [-4, 4]) {
 test('the days of the home page are those of the cinemas, whatever the device’s clock says', async () => {
   const usual = await visit('/');
   const days = (page: Page) => page.getByRole('group', { name: 'Day' });
-  const hasText = (await days(usual).textContent())!;
   for (const wrongBy of [-4, 4]) {
     const page = await visitWithClock(wrongBy, '/');
-    await days(page).filter({ hasText }).waitFor();
+    // The days change at midnight and when the last show of a day begins, which may be between two page loads.
+    await until(async () => {
+      await Promise.all([usual, page].map(tab => tab.reload({ waitUntil: 'networkidle' })));
+      return (await days(page).textContent()) === (await days(usual).textContent());
+    });
   }
 });
 
 test('a stopped gateway delays a reservation and loses nothing', async () => {
-  const page = await visitAs('customer', `/shows/${await findShow(10)}`);
+  const page = await visitAs('customer', `/shows/${await newShow()}`);
   await seat(page, 'E', 3).click();
   const start = await stopGateway(here);
   try {
@@ -123,14 +142,14 @@ test('a stopped gateway delays a reservation and loses nothing', async () => {
 });
 
 test('without a camera, codes are typed; a ticket of another show is refused', async () => {
-  const [show, other] = [await findShow(11), await findShow(12)];
+  const [show, other] = [await newShow(), await newShow()];
   const { tickets } = await sell(other, 1);
   await sell(show, 1);
   const page = await visitAs('employee', '/staff/door');
   await page.goto(`/staff/door?show=${show}`);
   await page.getByRole('button', { name: 'Start the camera' }).click();
   await page.getByText('The camera cannot be used.').waitFor();
-  const { token } = (await (await get(`/v1/tickets/${tickets[0]!.id}`)).json()) as { token: string };
+  const { token } = await get<{ token: string }>(`/v1/tickets/${tickets[0]!.id}`);
   await page.getByLabel('Code of the booking').fill(token);
   await page.keyboard.press('Enter');
   await page.getByRole('alert').getByText('Another show').waitFor();

@@ -1,25 +1,26 @@
 import { test } from 'node:test';
 
-import { base, findShow, giveName, here, seat, until, visit, visitAs } from './browser.ts';
+import { here, list, until } from './api.ts';
+import { giveName, seat, visit, visitAs } from './browser.ts';
+import { newShow } from './fixtures.ts';
 import { canLose, lose } from './platform.ts';
 
-const get = async (path: string) => (await fetch(base + path)).json();
-const { items: regions } = (await get('/v1/regions')) as { items: { name: string; display_name: string }[] };
+const regions = await list<{ name: string; display_name: string }>('/v1/regions');
 const lost = regions.find(({ name }) => name !== here);
 // Of two regions, one alone is no majority and sells nothing.
 const skip = regions.length < 3 || !lost || !canLose(lost.name) ? 'needs three regions on this machine' : false;
 
 async function isUp(): Promise<boolean> {
-  const { items } = (await get('/v1/regions')) as { items: { status: string }[] };
+  const items = await list<{ status: string }>('/v1/regions');
   return items.every(({ status }) => status === 'up');
 }
 
 test('a region is lost while somebody chooses seats', { skip }, async () => {
   const { name, display_name } = lost!;
   const operator = await visitAs('operator', '/operator');
-  const customer = await visit(`/shows/${await findShow(0, name)}`);
+  const customer = await visit(`/shows/${await newShow({ region: name })}`);
   await seat(customer, 'C', 3).click();
-  await operator.locator(`#${name}`).waitFor();
+  await operator.locator(`#${name}`).getByText('Up', { exact: true }).waitFor();
   const resume = lose(name);
   try {
     await seat(customer, 'C', 4).click();
@@ -35,6 +36,6 @@ test('a region is lost while somebody chooses seats', { skip }, async () => {
   } finally {
     resume();
     // Also after a failure, because the other tests need all regions.
-    await until(isUp, 60);
+    await until(isUp);
   }
 });

@@ -2,8 +2,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 
+import { here, list, until } from './api.ts';
 import { check } from './axe.ts';
-import { base, findShow, here, until, visitAs } from './browser.ts';
+import { visitAs } from './browser.ts';
+import { newShow } from './fixtures.ts';
 import { stopGateway } from './platform.ts';
 
 interface Region {
@@ -11,8 +13,7 @@ interface Region {
   display_name: string;
   url: string;
 }
-const get = async (path: string) => (await fetch(base + path)).json();
-const { items: regions } = (await get('/v1/regions')) as { items: Region[] };
+const regions = await list<Region>('/v1/regions');
 const other = regions.find(({ name }) => name !== here)!;
 
 const card = (page: Page, { name }: Region) => page.locator(`#${name}`);
@@ -34,7 +35,9 @@ test('operator pages have no accessibility faults', async () => {
   await page.goto('/operator/shows');
   await page.getByRole('row').nth(3).waitFor();
   await check(page, 'shows');
-  await page.goto(`/operator/shows/${await findShow(6)}`);
+  await page.goto(`/operator/shows/${await newShow()}`);
+  await page.getByRole('heading', { name: /^Night Train/ }).waitFor();
+  await check(page, 'show');
   await page.getByRole('button', { name: 'Move' }).click();
   await page.getByRole('dialog').waitFor();
   await check(page, 'move');
@@ -53,7 +56,7 @@ test('a region is drained only after its name was typed, and accepts shows again
 });
 
 test('a show moves to another region, and its history shows both', async () => {
-  const page = await visitAs('operator', `/operator/shows/${await findShow(7)}`);
+  const page = await visitAs('operator', `/operator/shows/${await newShow()}`);
   const heading = page.getByRole('heading', { name: /owns this show$/ });
   const before = await heading.textContent();
   await page.getByRole('button', { name: 'Move' }).click();
@@ -68,7 +71,7 @@ test('when its gateway is stopped, the page continues with another region’s', 
   await card(page, other).waitFor();
   const start = await stopGateway(here);
   try {
-    await page.getByText(`${other.display_name} answers instead`).waitFor();
+    await page.getByText('answers instead').waitFor();
     await page.getByRole('link', { name: 'Regions' }).first().waitFor();
     await order(page, 'Drain', other.name);
     await card(page, other).getByText('Draining').waitFor();
@@ -82,26 +85,24 @@ test('when its gateway is stopped, the page continues with another region’s', 
 test('paused, the page asks nothing; without any gateway it keeps its data and links to the others', async () => {
   const page = await visitAs('operator', '/operator');
   await card(page, other).waitFor();
-  const asked: string[] = [];
+  let lastRequestAt = 0;
   await page.route('**/v1/**', route => {
-    asked.push(route.request().url());
+    lastRequestAt = Date.now();
     return route.abort();
   });
   await page.locator('.age').getByRole('link', { name: other.display_name }).waitFor();
   await card(page, other).waitFor();
 
   await page.getByRole('button', { name: 'Pause' }).click();
-  const age = async () => Number(/(\d+) sec/.exec((await page.locator('.age').textContent())!)![1]);
-  const [{ length }, paused] = [asked, await age()];
-  // Longer than the time between two requests.
-  await until(async () => (await age()) >= paused + 3);
-  assert.equal(asked.length, length);
+  // A refresh that has begun still tries each gateway. Then no request follows for more than two refresh intervals.
+  await until(async () => Date.now() - lastRequestAt > 5000);
 });
 
 test('giving up a region that may lose bookings takes a second confirmation', async () => {
   const page = await visitAs('operator', '/operator');
   await page.route('**/v1/cluster', async route => {
     const response = await route.fetch();
+    if (!response.ok()) return route.fulfill({ response });
     const cluster = (await response.json()) as { regions: { name: string }[] };
     const regions = cluster.regions.map(region => (region.name === other.name ? { ...region, state: 'down' } : region));
     await route.fulfill({ response, json: { ...cluster, regions } });

@@ -1,11 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { findShow, giveName, seat, until, visit } from './browser.ts';
+import { until } from './api.ts';
+import { giveName, seat, visit } from './browser.ts';
+import { newShow } from './fixtures.ts';
 import { canReadMails, mailTo } from './platform.ts';
 
 test('a purchase by keyboard alone, and the tickets without a network', async () => {
-  const page = await visit(`/shows/${await findShow(0)}`);
+  const page = await visit(`/shows/${await newShow()}`);
   const press = async (...keys: string[]) => {
     for (const key of keys) await page.keyboard.press(key);
   };
@@ -40,7 +42,7 @@ test('a purchase by keyboard alone, and the tickets without a network', async ()
 const skip = canReadMails ? false : 'needs the mails of a platform on this machine';
 
 test('a guest who lost the mail gets a new link, which opens the tickets on another device', { skip }, async () => {
-  const page = await visit(`/shows/${await findShow(1)}`);
+  const page = await visit(`/shows/${await newShow()}`);
   await seat(page, 'D', 3).click();
   await page.getByRole('button', { name: 'Continue to payment' }).click();
   const email = await giveName(page);
@@ -60,7 +62,7 @@ test('a guest who lost the mail gets a new link, which opens the tickets on anot
 });
 
 test('lost responses and double clicks neither reserve nor pay twice', async () => {
-  const show = await findShow(1);
+  const show = await newShow();
   const page = await visit(`/shows/${show}`);
   const keys = new Set<string | undefined>();
   page.on('request', request => {
@@ -89,35 +91,37 @@ test('lost responses and double clicks neither reserve nor pay twice', async () 
   assert.equal(await page.locator('.booking').count(), 1);
 
   await page.locator('.booking').click();
-  const payments: string[] = [];
+  const payments = new Set<string | undefined>();
   page.on('request', request => {
-    if (request.method() === 'POST' && request.url().endsWith('/payments')) payments.push(request.url());
+    if (request.method() === 'POST' && request.url().endsWith('/payments'))
+      payments.add(request.headers()['idempotency-key']);
   });
   await page.getByRole('button', { name: /^Pay/ }).dblclick();
   await page
     .getByRole('img', { name: /QR code/ })
     .first()
     .waitFor();
-  assert.equal(payments.length, 1);
+  assert.equal(payments.size, 1);
 });
 
 test('requests are repeated while the platform is busy', async () => {
-  const page = await visit(`/shows/${await findShow(3)}`);
+  const page = await visit(`/shows/${await newShow()}`);
   await seat(page, 'C', 5).click();
-  let refused = 0;
+  let isBusy = true;
   await page.route('**/v1/shows/*/reservations', route =>
-    refused++ < 2
+    isBusy
       ? route.fulfill({ status: 503, headers: { 'retry-after': '2' }, json: { code: 'overloaded' } })
       : route.continue(),
   );
   await page.getByRole('button', { name: 'Continue to payment' }).click();
   await giveName(page);
   await page.getByText('you need not reload the page').waitFor();
+  isBusy = false;
   await page.getByText('Your seats are held for').waitFor();
 });
 
 test('seats can be changed and released before they are paid', async () => {
-  const page = await visit(`/shows/${await findShow(2)}`);
+  const page = await visit(`/shows/${await newShow()}`);
   await seat(page, 'C', 5).click();
   await page.getByRole('button', { name: 'Continue to payment' }).click();
   await giveName(page);
@@ -130,12 +134,13 @@ test('seats can be changed and released before they are paid', async () => {
 });
 
 test('when the time is over, the same seats are offered again', async () => {
-  const page = await visit(`/shows/${await findShow(2)}`);
+  const page = await visit(`/shows/${await newShow()}`);
   await seat(page, 'C', 9).click();
   await page.getByRole('button', { name: 'Continue to payment' }).click();
   let reads = 0;
   await page.route(/\/v1\/reservations\/[^/]+$/, async route => {
     const response = await route.fetch();
+    if (!response.ok()) return route.fulfill({ response });
     const reservation = (await response.json()) as object;
     await route.fulfill({
       response,

@@ -5,8 +5,10 @@ import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import type { Page } from 'playwright-core';
 
-import { findShow, giveName, visit, visitAs } from './browser.ts';
-import { sell } from './sales.ts';
+import type { Show } from '../../src/api/types.ts';
+import { list } from './api.ts';
+import { giveName, visit, visitAs } from './browser.ts';
+import { dayIn, sell } from './fixtures.ts';
 
 const folder = fileURLToPath(new URL('../../../../docs/images/', import.meta.url));
 mkdirSync(folder, { recursive: true });
@@ -21,7 +23,8 @@ async function picture(page: Page, name: string): Promise<void> {
 }
 
 test('seat map and ticket', async () => {
-  const show = await findShow(13);
+  const demo = await list<Show>(`/v1/shows?limit=200&from=${dayIn(3)}T17:00:00Z`);
+  const show = demo.find(({ availability: { free, total } }) => free === total && total > 300)!.id;
   for (const count of [2, 4, 3, 2, 5, 2, 2, 6, 3, 4, 2, 2, 5, 3]) await sell(show, count);
   const page = await visit(`/shows/${show}`, WIDE);
   await page.getByRole('button', { name: 'Find the best seats' }).click();

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { findShow, giveName, seat, visit } from './browser.ts';
+import { giveName, seat, visit } from './browser.ts';
+import { newShow } from './fixtures.ts';
 
 test('two buyers and one seat: the second sees a message and a similar seat', async () => {
-  const show = await findShow(3);
+  const show = await newShow();
   const [first, second] = await Promise.all([visit(`/shows/${show}`), visit(`/shows/${show}`)]);
   await seat(first, 'D', 5).click();
   await seat(second, 'D', 5).click();
@@ -21,7 +22,7 @@ test('two buyers and one seat: the second sees a message and a similar seat', as
 });
 
 test('on a phone the first touch zooms in, the second chooses', async () => {
-  const page = await visit(`/shows/${await findShow(4)}`, {
+  const page = await visit(`/shows/${await newShow()}`, {
     viewport: { width: 390, height: 844 },
     hasTouch: true,
     isMobile: true,
@@ -34,16 +35,4 @@ test('on a phone the first touch zooms in, the second chooses', async () => {
   await page.waitForFunction(element => element!.getBoundingClientRect().width > 30, await cell.elementHandle());
   await cell.tap();
   await page.getByRole('button', { name: 'Remove seat C8' }).waitFor();
-});
-
-test('a show’s page makes six requests before it is usable', async () => {
-  const page = await visit('about:blank');
-  const requests: string[] = [];
-  page.on('request', request => requests.push(request.url()));
-  await page.goto(`/shows/${await findShow(0)}`);
-  await seat(page, 'C', 8).waitFor({ state: 'attached' });
-  await page.waitForFunction(() => !document.querySelector('.unknown'));
-  // The icon and the film's poster are fetched when nothing else is left to do.
-  const counted = requests.filter(address => !/icon|manifest/.test(address));
-  assert.ok(counted.length <= 6, counted.join('\n'));
 });

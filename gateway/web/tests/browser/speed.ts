@@ -1,9 +1,13 @@
 // Measures how long a new visitor with a slow phone waits until seats can be selected: `npm run measure`.
+// It fails beyond the budget, and needs an idle machine.
 
+import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { findShow, visit } from './browser.ts';
+import { visit } from './browser.ts';
+import { newShow } from './fixtures.ts';
 
+const BUDGET_MS = { text: 1000, seats: 2500 };
 const ROUNDS = 7;
 const CPU_SLOWDOWN = 4;
 /** Slow 4G. */
@@ -12,7 +16,7 @@ const NETWORK = { offline: false, latency: 150, downloadThroughput: 1.6e6 / 8, u
 const median = (values: number[]) => values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)]!;
 
 test('a show’s page on a slow phone', async t => {
-  const show = await findShow(0);
+  const show = await newShow({ grid: { rows: 16, seats: 24 } });
   const text: number[] = [];
   const seats: number[] = [];
   for (let round = 0; round < ROUNDS; round++) {
@@ -32,4 +36,6 @@ test('a show’s page on a slow phone', async t => {
   }
   t.diagnostic(`first text after ${median(text).toFixed(0)} ms, seats after ${median(seats).toFixed(0)} ms`);
   t.diagnostic(`all rounds: ${seats.map(time => time.toFixed(0)).join(', ')} ms`);
+  assert.ok(median(text) <= BUDGET_MS.text, `the first text takes more than ${BUDGET_MS.text} ms`);
+  assert.ok(median(seats) <= BUDGET_MS.seats, `the seats take more than ${BUDGET_MS.seats} ms`);
 });

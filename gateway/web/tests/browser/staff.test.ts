@@ -2,14 +2,15 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
 
+import { get, until } from './api.ts';
 import { check } from './axe.ts';
-import { base, findShow, until, visitAs } from './browser.ts';
-import { sell } from './sales.ts';
+import { visitAs, workAt } from './browser.ts';
+import { awkwardProgramme, dayIn, newCinema, newShow, sell } from './fixtures.ts';
 
 const focused = (page: Page, element: Locator) => element.and(page.locator(':focus')).waitFor();
 
 test('a sale at the counter by keyboard alone, from the number of tickets to the next sale', async () => {
-  const page = await visitAs('employee', `/staff/counter/${await findShow(7)}`);
+  const page = await visitAs('employee', `/staff/counter/${await newShow()}`);
   await page.evaluate(() => {
     window.print = () => dispatchEvent(new Event('afterprint'));
   });
@@ -28,23 +29,13 @@ test('a sale at the counter by keyboard alone, from the number of tickets to the
   await focused(page, page.getByRole('spinbutton', { name: /^Adult/ }));
 });
 
-/** The first day from next month on for which the cinema has planned nothing. */
-async function emptyDay(cinema: string): Promise<string> {
-  for (let ahead = 30; ; ahead++) {
-    const day = (days: number) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10);
-    const query = `cinema_id=${cinema}&from=${day(ahead - 1)}T12:00Z&to=${day(ahead + 2)}T12:00Z&limit=1`;
-    const { items } = (await (await fetch(`${base}/v1/shows?${query}`)).json()) as { items: unknown[] };
-    if (!items.length) return day(ahead);
-  }
-}
-
 test('a show is created, moved with the mouse and canceled', async () => {
+  const cinema = await newCinema();
+  // The form proposes the film and the prices of this show.
+  await newShow({ cinema });
+  const day = dayIn(30);
   const page = await visitAs('manager', '/staff/shows');
-  // Other tests may have created cinemas without halls or films.
-  const show = (await (await fetch(`${base}/v1/shows/${await findShow(9)}`)).json()) as Record<string, string>;
-  await page.getByLabel('Cinema').selectOption(show.cinema_id!);
-  const day = await emptyDay(show.cinema_id!);
-  await page.getByLabel('Day', { exact: true }).and(page.locator('input')).fill(day);
+  await workAt(page, cinema, day);
   await page.getByRole('button', { name: 'Add a show', exact: true }).click();
   await page.locator('.films button').first().click();
   await page.getByRole('button', { name: 'Create' }).click();
@@ -69,7 +60,7 @@ test('a show is created, moved with the mouse and canceled', async () => {
 });
 
 test('a booking is found, one seat is canceled, and part of the rest is refunded', async () => {
-  const { reference } = await sell(await findShow(9), 2);
+  const { reference } = await sell(await newShow(), 2);
   const page = await visitAs('employee', '/staff/bookings');
   await page.getByLabel('Code of the booking').fill(reference.toLowerCase());
   await page.keyboard.press('Enter');
@@ -119,17 +110,31 @@ test('a hall is drawn, with undo, and saved', async () => {
 });
 
 test('staff pages have no accessibility faults', async () => {
+  const { cinema, day, show, sale } = await awkwardProgramme();
+  const { hall_id } = await get<{ hall_id: string }>(`/v1/shows/${show}`);
   const page = await visitAs('manager', '/staff');
-  const show = await findShow(7);
-  const { hall_id } = (await (await fetch(`${base}/v1/shows/${show}`)).json()) as { hall_id: string };
+  await workAt(page, cinema, day);
+  await page.locator('.slot.past').waitFor();
+  await check(page, '/staff');
+
+  await page.goto('/staff/shows');
+  await workAt(page, cinema, day);
+  await page.locator('.block.canceled').waitFor();
+  await check(page, '/staff/shows');
+  await page.locator('.block.scheduled').first().click();
+  await page.getByRole('dialog').waitFor();
+  await check(page, 'dialog of a show');
+
+  await page.goto('/staff/reports');
+  await page.locator('.takings .share').first().waitFor();
+  await check(page, '/staff/reports');
+
   const pages: [string, string][] = [
-    ['/staff', '.slots'],
     [`/staff/counter/${show}`, '.counts'],
-    ['/staff/door', '.door'],
-    ['/staff/shows', '.board'],
+    [`/staff/door?show=${sale.show_id}`, '.camera'],
     [`/staff/halls/${hall_id}`, '.plan'],
-    ['/staff/bookings', '.finders'],
-    ['/staff/reports', '.totals'],
+    [`/staff/bookings?show=${sale.show_id}`, `text=${sale.reference}`],
+    [`/staff/bookings?reference=${sale.reference}`, '.payments'],
   ];
   for (const [address, content] of pages) {
     await page.goto(address);

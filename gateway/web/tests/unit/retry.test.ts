@@ -8,10 +8,10 @@ import { waitSeconds } from '../../src/api/retry.ts';
 const problem = (status: number, code: string, retryAfter?: number) => new Problem(status, { code }, retryAfter);
 
 test('what can be repeated safely is repeated, later each time', () => {
-  const waits = [1, 2, 3, 4, 5, 6].map(attempt => waitSeconds(networkProblem(), attempt, 'always', 0.5));
+  const waits = [1, 2, 3, 4, 5, 6, 7].map(attempt => waitSeconds(networkProblem(), attempt, 'always', 0.5));
   assert.deepEqual(
     waits.map(wait => wait?.toFixed(1)),
-    ['0.4', '0.8', '1.6', '3.2', '6.4', undefined],
+    ['0.4', '0.8', '1.6', '3.2', '6.4', '12.8', undefined],
   );
   for (const status of [502, 503, 504]) assert.ok(waitSeconds(problem(status, 'outcome-unknown'), 1, 'always', 0));
 });

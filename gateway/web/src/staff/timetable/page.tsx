@@ -48,7 +48,11 @@ function Timetable({ cinema }: { cinema: Cinema }) {
         </h1>
         <DayChooser day={day} today={today} onChoose={choose} />
         {isPlanner() && data?.halls[0] && (
-          <Button primary onClick={() => setOpen({ hall: data.halls[0]!.id, start: `${day}T20:00` })}>
+          <Button
+            primary
+            disabled={data.day !== day}
+            onClick={() => setOpen({ hall: data.halls[0]!.id, start: `${day}T20:00` })}
+          >
             {text.add}
           </Button>
         )}

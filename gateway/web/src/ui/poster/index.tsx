@@ -19,7 +19,7 @@ export function Poster({ film }: { film: Known }) {
       {motifOf(film.genre, Math.floor(number / 64))(colours, chance(number))}
       <path d={`M0 ${bottom - size - 24}H300V450H0z`} fill={colours.ground} />
       {film.release_date && (
-        <text x="18" y={bottom - size - 2} font-size="13" font-weight="600" letter-spacing="2" fill={colours.bright}>
+        <text x="18" y={bottom - size - 2} font-size="13" font-weight="600" letter-spacing="2" fill={colours.paper}>
           {film.release_date.slice(0, 4)}
         </text>
       )}

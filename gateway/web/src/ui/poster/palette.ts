@@ -8,7 +8,7 @@ export interface Palette {
   paper: string;
 }
 
-const PALETTES: Palette[] = [
+export const PALETTES: Palette[] = [
   ['#14224f', '#2f4fa8', '#ffb84d', '#fdf1d3'],
   ['#c93a26', '#7c1519', '#ffd27a', '#fff0dd'],
   ['#0d4a4f', '#1d8a85', '#ff7d54', '#f6ecd2'],
