@@ -51,7 +51,7 @@ export async function preloadScript(gateway: string, route: Route, id: string): 
 
 /** The origins of all regions' gateways. */
 export async function regionOrigins(gateway: string): Promise<string[]> {
-  const response = await fetch(`${gateway}/v1/regions`, { signal: AbortSignal.timeout(1000) }).catch(() => undefined);
+  const response = await fetch(`${gateway}/v1/regions`, { signal: AbortSignal.timeout(10_000) }).catch(() => undefined);
   const { items } = (response?.ok ? await response.json() : { items: [] }) as { items: { url: string }[] };
   return items.map(({ url }) => new URL(url).origin);
 }

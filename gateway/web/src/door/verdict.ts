@@ -48,8 +48,9 @@ export function decideAlone(claims: TicketClaims | undefined, showId: string, kn
   const { seat, show } = claims;
   if (show !== showId) return { admitted: false, reason: 'wrong-show', seat, show, alone: true };
   const category = known?.category;
-  const mayEnter = !known || known.status === 'valid' || (known.status === 'admitted' && known.outside);
-  if (mayEnter) return { admitted: true, seat, category, alone: true };
+  if (!known || known.status === 'valid' || (known.status === 'admitted' && known.outside)) {
+    return { admitted: true, seat, category, alone: true };
+  }
   const reason = known.status === 'admitted' ? 'already-admitted' : known.status;
   return { admitted: false, reason, seat, category, at: known.at, alone: true };
 }

@@ -1,5 +1,6 @@
 // What the browser tests share. README.md describes the environment variables that choose the platform.
 
+import assert from 'node:assert/strict';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, afterEach } from 'node:test';
@@ -21,12 +22,14 @@ const browser = await chromium.launch({
   ],
 });
 const contexts: BrowserContext[] = [];
+const pageErrors: string[] = [];
 // Open pages go on following seats and regions.
 afterEach(async () => {
   for (const context of contexts.splice(0)) {
     await Promise.all(context.pages().map(page => page.unrouteAll({ behavior: 'ignoreErrors' })));
     await context.close();
   }
+  assert.deepEqual(pageErrors.splice(0), []);
 });
 after(() => browser.close());
 
@@ -43,11 +46,9 @@ export async function visit(path: string, options: BrowserContextOptions = {}): 
   contexts.push(context);
   context.setDefaultTimeout(PATIENCE_SECONDS * 1000);
   const page = await context.newPage();
-  page.on('pageerror', error => {
-    throw error;
-  });
+  page.on('pageerror', error => pageErrors.push(error.stack ?? error.message));
   page.on('console', message => {
-    if (message.text().includes('Content Security Policy')) throw new Error(message.text());
+    if (message.text().includes('Content Security Policy')) pageErrors.push(message.text());
   });
   await page.goto(path);
   return page;

@@ -122,8 +122,14 @@ test('the days of the home page are those of the cinemas, whatever the device’
     const page = await visitWithClock(wrongBy, '/');
     // The days change at midnight and when the last show of a day begins, which may be between two page loads.
     await until(async () => {
-      await Promise.all([usual, page].map(tab => tab.reload({ waitUntil: 'networkidle' })));
-      return (await days(page).textContent()) === (await days(usual).textContent());
+      const same = days(page).filter({ hasText: (await days(usual).textContent())! });
+      try {
+        await same.waitFor({ timeout: 15_000 });
+        return true;
+      } catch {
+        await Promise.all([usual.reload(), page.reload()]);
+        return false;
+      }
     });
   }
 });

@@ -29,11 +29,13 @@ test('operator pages have no accessibility faults', async () => {
   const page = await visitAs('operator', '/operator');
   await card(page, other).waitFor();
   await check(page, 'regions');
-  await card(page, other).getByRole('button', { name: 'Drain' }).first().click();
+  // On an overloaded machine a region may be down, and then cannot be drained.
+  await page.locator('.orders button:enabled').first().click();
   await page.getByRole('dialog').waitFor();
   await check(page, 'order');
   await page.goto('/operator/shows');
-  await page.getByRole('row').nth(3).waitFor();
+  // The owners are loaded after the list.
+  await page.locator('.shows td:last-child span').first().waitFor();
   await check(page, 'shows');
   await page.goto(`/operator/shows/${await newShow()}`);
   await page.getByRole('heading', { name: /^Night Train/ }).waitFor();

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { post, until } from './api.ts';
 import { giveName, seat, visit } from './browser.ts';
 import { newShow } from './fixtures.ts';
 
@@ -35,4 +36,29 @@ test('on a phone the first touch zooms in, the second chooses', async () => {
   await page.waitForFunction(element => element!.getBoundingClientRect().width > 30, await cell.elementHandle());
   await cell.tap();
   await page.getByRole('button', { name: 'Remove seat C8' }).waitFor();
+});
+
+// axe cannot see what a canvas shows.
+test('free, chosen and taken seats are painted differently', async () => {
+  const show = await newShow();
+  await post(`/v1/shows/${show}/reservations`, { seats: [{ seat: 'C3', category: 'adult' }], guest: true });
+  const page = await visit(`/shows/${show}?seats=C5`);
+  const meanColour = (number: number) =>
+    seat(page, 'C', number).evaluate(cell => {
+      const canvas = document.querySelector<HTMLCanvasElement>('.seat-stage canvas')!;
+      const [{ x, y, width, height }, origin] = [cell.getBoundingClientRect(), canvas.getBoundingClientRect()];
+      const { data } = canvas.getContext('2d')!.getImageData(x - origin.x, y - origin.y, width, height);
+      const channels = [0, 1, 2].map(channel => data.filter((_, i) => i % 4 === channel));
+      return channels.map(values => values.reduce((sum, value) => sum + value, 0) / values.length);
+    });
+  const differ = (a: number[], b: number[]) => a.some((value, i) => Math.abs(value - b[i]!) > 25);
+  await until(async () => {
+    const [taken, chosen, free, alsoFree] = await Promise.all([
+      meanColour(3),
+      meanColour(5),
+      meanColour(7),
+      meanColour(9),
+    ]);
+    return differ(taken, free) && differ(chosen, free) && differ(taken, chosen) && !differ(free, alsoFree);
+  });
 });

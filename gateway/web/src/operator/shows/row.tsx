@@ -17,7 +17,7 @@ export const Row = ({ show, owner }: { show: Show; owner: Owner | undefined }) =
     </td>
     <td data-name={text.home}>{displayName(show.region)}</td>
     <td data-name={text.owner} class={owner?.isOld ? 'old' : ''}>
-      {owner && <Place owner={owner} home={show.region} />}
+      {owner ? <Place owner={owner} home={show.region} /> : '…'}
     </td>
   </tr>
 );

@@ -3,7 +3,7 @@ import { plural } from '../language.ts';
 
 export const browse: typeof en = {
   homeTitle: 'Filme und Tickets',
-  beginsNext: 'Gleich geht es los',
+  beginsNext: 'Die nächsten Vorstellungen',
   nowShowing: 'Im Programm',
   days: 'Tag',
   tonight: 'Heute Nacht',

@@ -17,8 +17,7 @@ export const problems: typeof en = {
     'companion-alone': 'Ein Begleitplatz lässt sich nur zusammen mit dem Rollstuhlplatz daneben buchen.',
     'seat-limit': 'Mehr Plätze können Sie für diese Vorstellung nicht buchen.',
     'address-limit': 'Über Ihren Internetanschluss wurden schon zu viele Plätze für diese Vorstellung gebucht.',
-    'hold-limit':
-      'Über Ihren Internetanschluss sind zu viele Plätze unbezahlt reserviert. Bitte wählen Sie andere.',
+    'hold-limit': 'Über Ihren Internetanschluss sind zu viele Plätze unbezahlt reserviert. Bitte wählen Sie andere.',
     'not-on-sale': 'Für diese Vorstellung werden gerade keine Karten verkauft.',
     'reservation-expired': 'Die Zeit zum Bezahlen ist abgelaufen, die Plätze sind wieder frei.',
     'payment-under-way': 'Eine Zahlung für diese Plätze wird gerade bearbeitet. Bitte zahlen Sie nicht noch einmal.',

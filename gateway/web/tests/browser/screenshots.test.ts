@@ -1,6 +1,5 @@
-// Makes the pictures of the main README: `npm run screenshots`, with the variables of the browser tests.
+// Makes the pictures of the main README from the demo data. Only `npm run screenshots` saves them.
 
-import { mkdirSync } from 'node:fs';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import type { Page } from 'playwright-core';
@@ -11,7 +10,6 @@ import { giveName, visit, visitAs } from './browser.ts';
 import { dayIn, sell } from './fixtures.ts';
 
 const folder = fileURLToPath(new URL('../../../../docs/images/', import.meta.url));
-mkdirSync(folder, { recursive: true });
 
 const WIDE = { viewport: { width: 1100, height: 820 }, colorScheme: 'dark' } as const;
 const PHONE = { viewport: { width: 390, height: 820 }, colorScheme: 'light' } as const;
@@ -19,10 +17,10 @@ const PHONE = { viewport: { width: 390, height: 820 }, colorScheme: 'light' } as
 async function picture(page: Page, name: string): Promise<void> {
   await page.locator('.film-picture svg, .map svg').first().waitFor();
   await page.evaluate(() => scrollTo(0, 0));
-  await page.screenshot({ path: `${folder}${name}.png` });
+  await page.screenshot(process.env.SAVE_SCREENSHOTS ? { path: `${folder}${name}.png` } : {});
 }
 
-test('seat map and ticket', async () => {
+test('the README’s pictures of the seat map and a ticket', async () => {
   const demo = await list<Show>(`/v1/shows?limit=200&from=${dayIn(3)}T17:00:00Z`);
   const show = demo.find(({ availability: { free, total } }) => free === total && total > 300)!.id;
   for (const count of [2, 4, 3, 2, 5, 2, 2, 6, 3, 4, 2, 2, 5, 3]) await sell(show, count);
@@ -46,7 +44,7 @@ test('seat map and ticket', async () => {
   await picture(page, 'ticket');
 });
 
-test('operators', async () => {
+test('the README’s picture of the operators’ page', async () => {
   const page = await visitAs('operator', '/operator', WIDE);
   await page.getByText('Updated').waitFor();
   await page.locator('.regions li').first().waitFor();
