@@ -231,6 +231,9 @@ const TABLE: &[Route] = &[
     any("/v1/movies", Global),
     get("/v1/movies/{id}", Region),
     any("/v1/movies/{id}", Global),
+    // Each region stores its own posters.
+    any("/v1/movies/{id}/poster", Region),
+    any("/v1/regions/{name}/posters/{digest}", Region),
     // Cinemas and halls are stored in their home region.
     any("/v1/cinemas", Region).near(Near::AllRegions),
     any("/v1/cinemas/{id}", Home),

@@ -5,6 +5,15 @@ ALTER TABLE notice_outbox ADD COLUMN was_seats text[] NOT NULL DEFAULT '{}';
 ALTER TABLE reservations ADD COLUMN seller uuid;
 CREATE INDEX reservations_of_seller ON reservations (seller, created_at) WHERE seller IS NOT NULL;
 
+-- The posters that this region's managers have uploaded.
+CREATE TABLE posters (
+    movie_id   uuid  PRIMARY KEY,
+    digest     bytea NOT NULL,
+    media_type text  NOT NULL,
+    image      bytea NOT NULL
+);
+CREATE INDEX posters_by_digest ON posters (digest);
+
 -- Shows have a field `re_entry`, and nothing is free in a canceled show. This brings existing rows up to date.
 UPDATE shows SET view = view || '{"re_entry": false}' WHERE NOT view ? 're_entry';
 UPDATE projected p SET blocked = blocked + free, free = 0

@@ -116,6 +116,7 @@ async fn create_show(examples: &mut Examples, admin: &Client) -> String {
     }
     let movie = text(&examples.send(admin, "create_movie", "", &[]).await, "id");
     examples.send(admin, "update_movie", &movie, &[]).await;
+    examples.send(admin, "set_poster", &movie, &[]).await;
     let cinema = text(&examples.send(admin, "create_cinema", "", &[]).await, "id");
     examples.send(admin, "update_cinema", &cinema, &[]).await;
     let hall = text(&examples.send(admin, "create_hall", &cinema, &[]).await, "id");

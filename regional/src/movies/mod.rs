@@ -2,6 +2,7 @@
 //! through the feed ([`crate::global_feed`]). A film that the feed has not delivered yet is requested from `global` by
 //! id.
 
+mod posters;
 mod search;
 pub mod store;
 
@@ -28,11 +29,20 @@ use crate::app::{App, db_failed};
 use search::Search;
 use store::StoredFilm;
 
-pub const PERMISSIONS: &[(&str, &str, Permission)] =
-    &[("GET", "/v1/movies", Permission::Public), ("GET", "/v1/movies/{id}", Permission::Public)];
+pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
+    ("GET", "/v1/movies", Permission::Public),
+    ("GET", "/v1/movies/{id}", Permission::Public),
+    ("PUT", "/v1/movies/{id}/poster", Permission::Role("show", "write")),
+    ("DELETE", "/v1/movies/{id}/poster", Permission::Role("show", "write")),
+    ("GET", "/v1/regions/{name}/posters/{digest}", Permission::Public),
+];
 
 pub fn routes() -> OpenApiRouter<App> {
-    OpenApiRouter::new().routes(routes!(list)).routes(routes!(read))
+    OpenApiRouter::new()
+        .routes(routes!(list))
+        .routes(routes!(read))
+        .routes(routes!(posters::set, posters::delete))
+        .routes(routes!(posters::read))
 }
 
 /// Timeout of film look-ups at `global`.
@@ -40,11 +50,20 @@ const LOOK_UP_DEADLINE: Duration = Duration::from_secs(1);
 /// The maximum number of coming shows in a film's details.
 const COMING_SHOWS: i64 = 20;
 
+/// A film with its poster.
+#[derive(Debug, serde::Serialize, utoipa::ToSchema)]
+pub struct ListedMovie {
+    #[serde(flatten)]
+    pub movie: Movie,
+    /// The path of the poster. `null` if the region that handles the request has none.
+    pub poster_url: Option<String>,
+}
+
 /// A film with its future shows.
 #[derive(Debug, serde::Serialize, utoipa::ToSchema)]
 pub struct MovieDetails {
     #[serde(flatten)]
-    pub movie: Movie,
+    pub movie: ListedMovie,
     /// The next shows in the region that handles the request, the earliest first.
     pub coming_shows: Vec<ComingShow>,
 }
@@ -71,7 +90,7 @@ pub struct ComingShow {
     get, path = "/v1/movies", tag = "movies", operation_id = "list_movies",
     params(Search, ("If-None-Match" = Option<String>, Header, description = "an `ETag` seen before")),
     responses(
-        (status = 200, description = "A page of films", body = Page<Movie>,
+        (status = 200, description = "A page of films", body = Page<ListedMovie>,
          headers(("ETag" = String, description = "changes with the content"))),
         (status = 304, description = "As before"),
         (status = 421, description = "`not-owner`: `showing_in` names another region, which did not respond",
@@ -83,8 +102,11 @@ async fn list(
     conditions: Conditions,
     Query(query): Query<Search>,
 ) -> Result<Response, Problem> {
-    let page = search::search(&app, query).await?;
-    Ok(conditions.answer(0, &page))
+    let Page { items, next_cursor } = search::search(&app, query).await?;
+    let ids: Vec<_> = items.iter().map(|movie| movie.id).collect();
+    let mut urls = posters::urls(&app, &ids).await?;
+    let items = items.into_iter().map(|movie| ListedMovie { poster_url: urls.remove(&movie.id), movie });
+    Ok(conditions.answer(0, &Page { items: items.collect(), next_cursor }))
 }
 
 /// Read a film and its future shows
@@ -108,6 +130,7 @@ async fn read(
     let movie = find(&app, id).await?.ok_or_else(|| Problem::not_found("movie"))?;
     let coming_shows = coming_shows(&app, id).await?;
     let version = movie.version;
+    let movie = ListedMovie { movie, poster_url: posters::urls(&app, &[id]).await?.remove(&id) };
     Ok(conditions.answer(version, &MovieDetails { movie, coming_shows }))
 }
 

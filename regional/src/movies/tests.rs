@@ -245,3 +245,55 @@ async fn an_unknown_film_is_not_reported_missing_while_global_is_down() {
     assert!(answer.headers.contains_key("retry-after"));
     assert_eq!(region.get("/v1/movies/cin_1").await.status, 404);
 }
+
+/// A request body with an image that begins with `start` and has this many bytes.
+fn poster(start: &[u8], bytes: usize) -> serde_json::Value {
+    let mut image = start.to_vec();
+    image.resize(bytes, 0);
+    json!({"image": data_encoding::BASE64.encode(&image)})
+}
+
+const JPEG: &[u8] = b"\xff\xd8\xff";
+
+#[tokio::test]
+async fn a_poster_is_set_replaced_and_deleted() {
+    let region = TestRegion::start(None).await;
+    let film = film("Following", None, None);
+    keep(&region, &film).await;
+    let details = format!("/v1/movies/{}", film.id);
+    let path = format!("{details}/poster");
+    let mut urls = Vec::new();
+    for (start, media_type) in [
+        (JPEG, "image/jpeg"),
+        (b"\x89PNG\r\n\x1a\n".as_slice(), "image/png"),
+        (b"RIFF1234WEBP".as_slice(), "image/webp"),
+    ] {
+        let stored = region.write("PUT", &path, poster(start, posters::MAX_BYTES)).await;
+        let url = stored.body["poster_url"].as_str().unwrap().to_owned();
+        assert_eq!(region.get(&url).await.headers["content-type"], media_type);
+        assert_eq!(region.get(&details).await.body["poster_url"], url);
+        assert_eq!(region.get("/v1/movies").await.column("poster_url"), [&url]);
+        assert_eq!(region.get(&url.replace("/eu/", "/us/")).await.code(), "not-owner");
+        urls.push(url);
+    }
+    assert_eq!(region.write("DELETE", &path, json!({})).await.status, 204);
+    assert!(region.get(&details).await.body["poster_url"].is_null());
+    for url in urls {
+        assert_eq!(region.get(&url).await.status, 404);
+    }
+}
+
+#[tokio::test]
+async fn a_poster_needs_a_small_raster_image_and_a_manager_of_the_region() {
+    let region = TestRegion::start(None).await;
+    let film = film("Following", None, None);
+    keep(&region, &film).await;
+    let path = format!("/v1/movies/{}/poster", film.id);
+    let too_large = poster(JPEG, posters::MAX_BYTES + 1);
+    for body in [too_large, poster(b"<svg onload=", 99), poster(b"", 0), json!({"image": "?"})] {
+        assert_eq!(region.write("PUT", &path, body).await.fields(), ["image"]);
+    }
+    let token = format!("Bearer {}", region.manager("us"));
+    let foreign = region.send("PUT", &path, &[("authorization", &token)], Some(poster(JPEG, 99))).await;
+    assert_eq!(foreign.status, 403);
+}

@@ -5,7 +5,7 @@ import type { components } from './schema.d.ts';
 type Schemas = components['schemas'];
 
 export type Money = Schemas['Money'];
-export type Film = Schemas['Movie'];
+export type Film = Schemas['ListedMovie'];
 export type FilmDetails = Schemas['MovieDetails'];
 export type HallConflict = Schemas['HallConflict'];
 export type Cinema = Schemas['Page_ListedCinema']['items'][number];

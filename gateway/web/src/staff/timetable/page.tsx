@@ -91,6 +91,7 @@ function Timetable({ cinema }: { cinema: Cinema }) {
       {open && 'show' in open && (
         <ShowDialog
           show={open.show}
+          region={cinema.region}
           start={open.start}
           onChange={show => {
             put(show);

@@ -17,6 +17,7 @@ import { Note } from '../frame/note.tsx';
 import { Occupancy } from '../frame/occupancy.tsx';
 import { isAdmin, isPlanner } from '../frame/workplace.ts';
 import { FilmData } from './film-data.tsx';
+import { FilmPoster } from './film-poster.tsx';
 import { Terms } from './terms.tsx';
 
 interface Props {
@@ -28,7 +29,7 @@ interface Props {
   onClose: () => void;
 }
 
-export function ShowDialog({ show, start, onChange, onClose }: Props) {
+export function ShowDialog({ show, region, start, onChange, onClose }: Props & { region: string }) {
   const { id, time_zone: zone } = show;
   const isOpen = show.status === 'scheduled' && Date.parse(show.starts_at) > now();
   return (
@@ -51,6 +52,7 @@ export function ShowDialog({ show, start, onChange, onClose }: Props) {
         <>
           <Change show={show} start={start} onChange={onChange} onClose={onClose} />
           <Terms show={show} onChange={onChange} />
+          <FilmPoster id={show.movie_id} region={region} />
           {isAdmin() && <FilmData show={show} onChange={onChange} />}
           <Cancellation show={show} onChange={onChange} />
         </>

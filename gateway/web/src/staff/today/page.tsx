@@ -1,7 +1,8 @@
 import { useState } from 'preact/hooks';
 
+import { read } from '../../api/client.ts';
 import { now } from '../../api/clock.ts';
-import type { Cinema, Show } from '../../api/types.ts';
+import type { Cinema, Film, Show } from '../../api/types.ts';
 import { staff as text } from '../../text/staff.ts';
 import { useLoad, useNow } from '../../ui/hooks.ts';
 import { Poster } from '../../ui/poster/index.tsx';
@@ -23,6 +24,7 @@ function Today({ cinema }: { cinema: Cinema }) {
   const [chosen, choose] = useState<string>();
   const day = chosen ?? today;
   const { data: shows, problem, reload } = useLoad(() => showsOn(cinema, day), [day]);
+  const { data: films } = useLoad(() => read('/v1/movies', { query: { showing_in: cinema.id, limit: 200 } }));
   useEvery(REFRESH_MS, reload);
   const { name, date } = dayName(day, today);
   return (
@@ -38,7 +40,7 @@ function Today({ cinema }: { cinema: Cinema }) {
           <Summary shows={shows.filter(show => show.status === 'scheduled')} />
           <ul class="slots">
             {shows.map(show => (
-              <Slot key={show.id} show={show} />
+              <Slot key={show.id} show={show} film={films?.items.find(({ id }) => id === show.movie_id)} />
             ))}
           </ul>
         </>
@@ -61,14 +63,14 @@ function Summary({ shows }: { shows: Show[] }) {
   );
 }
 
-function Slot({ show }: { show: Show }) {
+function Slot({ show, film }: { show: Show; film: Film | undefined }) {
   const { id, title, movie_id, hall_name, time_zone } = show;
   const isOver = Date.parse(show.ends_at) < now();
   const hasBegun = Date.parse(show.starts_at) <= now();
   const isCanceled = show.status === 'canceled';
   return (
     <li class={isOver || isCanceled ? 'slot past' : 'slot'}>
-      <Poster film={{ id: movie_id, title }} />
+      <Poster film={film ?? { id: movie_id, title }} />
       <p class="when">
         <time dateTime={show.starts_at}>{clockTime(show.starts_at_local)}</time>
         <span>– {clockTime(localTime(time_zone, show.ends_at))}</span>

@@ -1,4 +1,4 @@
-// A poster for films without a picture: the title, the year and a motif that suits the genre.
+// A film's poster: the title, the year and a motif that suits the genre. An uploaded image covers them once it has loaded.
 
 import type { Film } from '../../api/types.ts';
 import { motifOf } from './motifs.tsx';
@@ -35,6 +35,16 @@ export function Poster({ film }: { film: Known }) {
           {line}
         </text>
       ))}
+      {film.poster_url && (
+        <image
+          href={film.poster_url}
+          width="300"
+          height="450"
+          preserveAspectRatio="xMidYMid slice"
+          onError={event => (event.currentTarget.style.display = 'none')}
+          key={film.poster_url}
+        />
+      )}
     </svg>
   );
 }
