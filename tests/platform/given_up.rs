@@ -73,6 +73,7 @@ pub async fn walk(world: Arc<World>) {
     for region in LOST {
         start(world, region, Some("postgres")).await;
     }
+    let returned = std::time::Instant::now();
     for region in LOST {
         let is_back = async || {
             let state = state(operator, region).await;
@@ -97,6 +98,8 @@ pub async fn walk(world: Arc<World>) {
         })
         .await;
     }
+
+    step(&format!("every show has three replicas again after {:?}", returned.elapsed()));
 
     step("kills the region that sold alone: the others have everything it sold");
     kill(world, SURVIVOR, Some("postgres")).await;

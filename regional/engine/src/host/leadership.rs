@@ -18,6 +18,7 @@ use tokio::sync::mpsc;
 use tokio::time::{Instant, sleep, sleep_until};
 
 use super::ShowLeaders;
+use super::backoff::{Backoff, Replicated};
 use crate::clock::boot_ms;
 use crate::journal::Appended;
 use crate::read_lease::ReadLease;
@@ -80,6 +81,7 @@ pub(super) struct Leadership {
     lease: Arc<ReadLease>,
     /// When requests were last sent to all regions only to prove the leadership.
     asked_all: u64,
+    backoff: Backoff,
 }
 
 impl Leadership {
@@ -99,6 +101,7 @@ impl Leadership {
             unsettled: None,
             lease: Arc::default(),
             asked_all: 0,
+            backoff: Backoff::default(),
         };
         // The local store has not answered yet, so there is no event.
         let events = leadership.execute_effects(effects);
@@ -165,7 +168,7 @@ impl Leadership {
     /// Repeats all requests without an answer.
     pub fn repeat_requests(&mut self) -> Vec<LeadershipEvent> {
         self.leader.clock(boot_ms());
-        let effects = self.leader.nudge_all();
+        let effects = self.leader.resend_all();
         self.execute_effects(effects)
     }
 
@@ -188,6 +191,7 @@ impl Leadership {
                 // The route holds a sender, so the channel stays open.
                 Some(event) = self.inbox.recv() => self.handle_peer_event(event),
                 () = tick_at(tick) => {
+                    self.backoff.record_tick(self.replicated(), boot_ms());
                     let effects = self.leader.tick(boot_ms());
                     self.execute_effects(effects)
                 }
@@ -223,7 +227,13 @@ impl Leadership {
             return None;
         }
         let peers = &self.leaders.0.deps.peers;
-        self.leader.next_tick(|region| peers.is_reachable(region))
+        let due = self.leader.next_tick(|region| peers.is_reachable(region))?;
+        Some(self.backoff.delay(self.replicated(), due))
+    }
+
+    fn replicated(&self) -> Replicated {
+        let lacking = self.leader.lags().into_iter().map(|(_, lag)| lag).sum();
+        Replicated { last: self.leader.last_seq(), committed: self.leader.committed(), lacking }
     }
 
     fn handle_peer_event(&mut self, event: PeerEvent) -> Vec<LeadershipEvent> {
@@ -342,6 +352,8 @@ impl Leadership {
             Request::Extend(append) => self.extend(append),
             // The writes under way will bring the same answer.
             Request::Append(_) if !self.writes.is_empty() => {}
+            // The local store always answers the first one, or the attempt ends.
+            Request::Prepare { .. } if self.asked_own > 0 => {}
             request => self.request_from_local_store(request),
         }
     }
@@ -364,7 +376,13 @@ impl Leadership {
         let (store, show) = (self.leaders.0.deps.store.clone(), self.show);
         let (inbox, own) = (self.route.inbox(), self.term().own.clone());
         tokio::spawn(async move {
-            let event = match store.execute(show, request).await {
+            let answer = tokio::select! {
+                biased;
+                answer = store.execute(show, request) => answer,
+                // Lets the store skip a read that an ended attempt has queued.
+                () = inbox.closed() => return,
+            };
+            let event = match answer {
                 Some(marked) => PeerEvent::Answer { from: own, reply: Box::new(marked.reply) },
                 None => {
                     sleep(OWN_PAUSE).await;

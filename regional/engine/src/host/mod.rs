@@ -7,6 +7,7 @@
 //! have changed that state since ([`ReadLease`]).
 
 mod active;
+mod backoff;
 mod lead;
 mod leadership;
 mod pending_state;

@@ -33,6 +33,9 @@ const COMMITTED_WITHIN: Duration = Duration::from_secs(2);
 /// The maximum number of shows that are being led in the background. Each attempt mostly waits for other
 /// regions.
 const AT_ONCE: usize = 128;
+/// Each failed attempt lowers the maximum by one, down to this number, and each success raises it by one. A slow store
+/// that serves too many attempts at once completes none of them before its deadline.
+const AT_ONCE_MIN: usize = 32;
 
 /// Notifies attempts and leaders of changes in the registry, until `stop`.
 pub async fn notify_leaders(leaders: ShowLeaders, stop: CancellationToken) {
@@ -99,6 +102,8 @@ struct Takeover {
     /// Shows whose last entry has the present epoch and was not committed yet, with its number and the time when it was found.
     uncommitted: HashMap<ShowId, (u64, Instant)>,
     queue: VecDeque<ShowId>,
+    /// The present maximum of `under_way`.
+    at_once: usize,
     under_way: JoinSet<(ShowId, Result<(), HostError>)>,
     /// Shows that could not be led, with the time of the next attempt, in the order of these times.
     again: VecDeque<(Instant, ShowId)>,
@@ -111,6 +116,7 @@ impl Takeover {
             dealt_with: HashMap::new(),
             uncommitted: HashMap::new(),
             queue: VecDeque::new(),
+            at_once: AT_ONCE,
             under_way: JoinSet::new(),
             again: VecDeque::new(),
         }
@@ -170,7 +176,7 @@ impl Takeover {
     /// Starts attempts to lead the next shows, up to the maximum.
     fn start_attempts(&mut self) {
         self.queue.extend(self.leaders.reachable_lagging_shows());
-        while self.under_way.len() < AT_ONCE
+        while self.under_way.len() < self.at_once
             && let Some(show) = self.queue.pop_front()
         {
             let leaders = self.leaders.clone();
@@ -189,13 +195,14 @@ impl Takeover {
             // An attempt is stopped with the session that it was made under; the next session makes another.
             Err(error @ (HostError::Unavailable(_) | HostError::Stopped)) => {
                 tracing::debug!(%show, %error, "cannot lead the show yet");
+                self.at_once = (self.at_once - 1).max(AT_ONCE_MIN);
                 self.again.push_back((Instant::now() + RETRY, show));
             }
             Err(HostError::Broken(why)) => {
                 tracing::error!(%show, why, "cannot lead a show that was moved to this region");
             }
             // The show is led, was moved elsewhere, or is archived.
-            _ => {}
+            _ => self.at_once = (self.at_once + 1).min(AT_ONCE),
         }
     }
 

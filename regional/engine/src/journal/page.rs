@@ -44,21 +44,22 @@ impl Journal {
             snapshot.prepare_cached(BEFORE),
             snapshot.prepare_cached(PAGE),
         )?;
-        let head = snapshot.query_opt(&head, &[&show.0]).await?;
+        let params: [&(dyn tokio_postgres::types::ToSql + Sync); 4] =
+            [&show.0, &after.cast_signed(), &ENTRIES, &BYTES];
+        let (head, entry, rows) = futures::try_join!(
+            snapshot.query_opt(&head, &params[..1]),
+            snapshot.query_opt(&entry, &params[..2]),
+            snapshot.query(&page, &params),
+        )?;
         let head = head.map(|row| statements::head(&row).ok_or(BadRow(show))).transpose()?;
         let before = match after {
             0 => Some(Mark::default()),
-            _ => match snapshot.query_opt(&entry, &[&show.0, &after.cast_signed()]).await? {
-                Some(row) => Some(statements::mark(&row).ok_or(BadRow(show))?),
-                None => None,
-            },
+            _ => entry.map(|row| statements::mark(&row).ok_or(BadRow(show))).transpose()?,
         };
-        let params: [&(dyn tokio_postgres::types::ToSql + Sync); 4] =
-            [&show.0, &after.cast_signed(), &ENTRIES, &BYTES];
-        let rows = snapshot.query(&page, &params).await?;
         let entries: Option<Vec<Entry>> = rows.iter().map(|row| statements::entry(show, row)).collect();
         let entries = entries.ok_or(BadRow(show))?;
-        snapshot.commit().await?;
+        // Nothing was written. The rollback shares a round trip with the next statement.
+        drop(snapshot);
         let store = guard::read(&client).await?;
         Ok(Page { head, before, entries, store })
     }

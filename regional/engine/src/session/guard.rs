@@ -35,7 +35,7 @@ const DEADLINE: Duration = Duration::from_secs(5);
 
 /// Reads the store's present position.
 pub async fn read(client: &Client) -> Result<StoreMark, tokio_postgres::Error> {
-    Ok(mark(&client.query_one(READ, &[]).await?))
+    Ok(mark(&client.query_typed_one(READ, &[]).await?))
 }
 
 /// Prepares the statement for [`read_again`].

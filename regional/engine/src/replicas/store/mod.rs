@@ -24,6 +24,7 @@ use super::{Head, Regional, Reply, Request};
 use crate::journal::Journal;
 use crate::metrics::ReplicaMetrics;
 use crate::session::guard::{Guard, StoreMark};
+use fetch::Fetches;
 use lane::{Lane, PendingRequest};
 
 /// The number of concurrent transactions. Each lane has its own shows, and one builds a transaction while another waits
@@ -34,9 +35,6 @@ const LANES: usize = 2;
 const QUEUE: usize = 4_096;
 /// The capacity of all queues in bytes of entries.
 const QUEUE_BYTES: usize = 64 << 20;
-
-/// The number of concurrent fetches.
-const FETCHES: usize = 4;
 
 /// The registry's data about a show and this region.
 #[async_trait::async_trait]
@@ -90,7 +88,7 @@ pub struct ReplicaStore(Arc<Inner>);
 struct Inner {
     lanes: Vec<mpsc::Sender<PendingRequest>>,
     bytes: Arc<Semaphore>,
-    fetches: Semaphore,
+    fetches: Arc<Fetches>,
     deps: Deps,
 }
 
@@ -123,38 +121,25 @@ impl ReplicaStore {
             sender
         });
         let (lanes, bytes) = (lanes.collect(), Arc::new(Semaphore::new(QUEUE_BYTES)));
-        Self(Arc::new(Inner { lanes, bytes, fetches: Semaphore::new(FETCHES), deps }))
+        Self(Arc::new(Inner { lanes, bytes, fetches: Fetches::new(deps.clone()), deps }))
     }
 
     /// Executes one request. `None`: it failed or its outcome is unknown. Waits while the queue is full. The requests
     /// of a show are executed in the order of the calls, except Fetch.
     pub async fn execute(&self, show: ShowId, request: Request) -> Option<MarkedReply> {
-        match request {
-            Request::Fetch { ballot, after } => {
-                let _turn = self.0.fetches.acquire().await.ok()?;
-                fetch::fetch(&self.0.deps, show, ballot, after).await
-            }
-            request => self.enqueue(show, Work::Request(request)).await?.await.ok(),
-        }
+        self.execute_later(show, request).await?.await.ok()
     }
 
-    /// As [`Self::ask`], but returns as soon as the request is queued. The receiver yields the answer.
+    /// As [`Self::execute`], but returns as soon as the request is queued. The receiver yields the answer.
     pub async fn execute_later(
         &self,
         show: ShowId,
         request: Request,
     ) -> Option<oneshot::Receiver<MarkedReply>> {
-        if !matches!(request, Request::Fetch { .. }) {
-            return self.enqueue(show, Work::Request(request)).await;
+        match request {
+            Request::Fetch { ballot, after } => Some(self.0.fetches.enqueue(show, ballot, after)),
+            request => self.enqueue(show, Work::Request(request)).await,
         }
-        let (sender, answer) = oneshot::channel();
-        let store = self.clone();
-        tokio::spawn(async move {
-            if let Some(marked) = store.execute(show, request).await {
-                let _ = sender.send(marked);
-            }
-        });
-        Some(answer)
     }
 
     /// Restores a replica that must recover (R5). Only this process's own recovery may call this.

@@ -113,7 +113,7 @@ impl World {
         let effects = match self.random.random_range(0..12) {
             _ if leader.is_chosen() => leader.begin(payload(show, "led"), now),
             0 => return self.lead(),
-            1..=2 => leader.nudge_all(),
+            1..=2 => leader.resend_all(),
             3..=4 => leader.tick(now),
             5 => leader.own_unknown(),
             _ => leader.propose(payload(show, &text)).map(|(_, effects)| effects).unwrap_or_default(),

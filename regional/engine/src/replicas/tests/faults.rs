@@ -255,6 +255,26 @@ async fn an_archived_show_is_refused_permanently() {
     }
 }
 
+/// On a single thread, so that no read begins before all requests are queued.
+#[tokio::test]
+async fn repeated_fetches_of_a_page_share_one_read() {
+    let database = crate::testing::Database::start().await;
+    let (store, show) = (store(&database.pool, Fixed::member(), Guard::default()), some_show());
+    let (message, _) = append(show, ballot(1, 1, 1), Mark::default(), &["one"], 0);
+    store.execute(show, Request::Append(message)).await.unwrap();
+    let mut answers = Vec::new();
+    for attempt in 1..=50 {
+        let ballot = ballot(1, attempt, 1);
+        answers.push((ballot, store.execute_later(show, Request::Fetch { ballot, after: 0 }).await.unwrap()));
+    }
+    answers.remove(0).1.await.unwrap();
+    for (ballot, mut answer) in answers {
+        let reply = answer.try_recv().expect("the first read has answered it").reply;
+        assert_eq!(reply.ballot, ballot);
+        assert!(matches!(reply.answer, Answer::Entries { entries, .. } if entries.len() == 1));
+    }
+}
+
 async fn until_answered(store: &ReplicaStore, show: ShowId, request: Request) -> MarkedReply {
     let deadline = Instant::now() + PATIENCE;
     loop {
