@@ -193,9 +193,10 @@ impl Show {
             }
             Event::Canceled(cancellation) => self.canceled(cancellation, group.at),
             Event::RefundStarted { refund, payment, amount, reason, release, .. } => {
+                // First, because `start_refund` caps the owed money, which would subtract the amount twice.
+                self.payment(*payment)?.settle_owed(*amount);
                 self.start_refund(*refund, *payment, *amount, reason, group.at)?;
                 let payment = self.payment(*payment)?;
-                payment.settle_owed(*amount);
                 // Refunding a payment that paid for nothing releases no seats.
                 let whole = payment.refundable() == 0 && !payment.unclaimed;
                 let slot = payment.reservation;
