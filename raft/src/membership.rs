@@ -150,7 +150,10 @@ impl Node {
             );
             return refuse("unknown-voter", reason);
         };
-        let Some(disk) = self.disk_now(voter) else {
+        // The last periodic report may call a disk new that has voted since.
+        let is_own = voter == voter_of(self.id());
+        let disk = if is_own { self.disk_now(voter) } else { self.network().request_disk(voter).await };
+        let Some(disk) = disk else {
             return refuse("voter-unreachable", format!("no voter answers at {}; start it first", peer.url));
         };
         let members = Members::of(self);

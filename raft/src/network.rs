@@ -72,6 +72,19 @@ struct Voter {
 }
 
 impl Voter {
+    /// Requests and records the disk with which the voter runs. `None`: it did not respond.
+    async fn request_disk(&self) -> Option<Disk> {
+        let mut client = RegistryClient::new(self.channel.clone());
+        let answer = timeout(KEEPALIVE_INTERVAL, client.status(StatusRequest {})).await;
+        let disk = answer.ok().and_then(Result::ok).and_then(|status| {
+            let StatusReply { node_id, new_disk, .. } = status.into_inner();
+            // Earlier versions do not send the id.
+            (node_id != 0).then_some(Disk { node_id, is_new: new_disk })
+        });
+        *self.disk.lock().expect("no code panics while holding it") = disk;
+        disk
+    }
+
     fn disk(&self) -> Option<Disk> {
         *self.disk.lock().expect("no code panics while holding it")
     }
@@ -140,6 +153,11 @@ impl Network {
         self.voter(voter)?.disk()
     }
 
+    /// As [`Self::disk`], from a new request instead of the last periodic one.
+    pub async fn request_disk(&self, voter: u64) -> Option<Disk> {
+        self.voter(voter)?.request_disk().await
+    }
+
     /// Whether the voter answered the last message that was sent to it.
     pub fn is_reached(&self, id: NodeId) -> bool {
         self.voter(id).is_some_and(|voter| {
@@ -154,15 +172,8 @@ impl Network {
     pub async fn keep_connected(&self, own: NodeId) {
         let others = self.voters.iter().filter(|(id, _)| **id != voter_of(own));
         let pings = others.map(async |(_, voter)| {
-            let mut client = RegistryClient::new(voter.channel.clone());
             loop {
-                let answer = timeout(KEEPALIVE_INTERVAL, client.status(StatusRequest {})).await;
-                let disk = answer.ok().and_then(Result::ok).and_then(|status| {
-                    let StatusReply { node_id, new_disk, .. } = status.into_inner();
-                    // Earlier versions do not send the id.
-                    (node_id != 0).then_some(Disk { node_id, is_new: new_disk })
-                });
-                *voter.disk.lock().expect("no code panics while holding it") = disk;
+                let disk = voter.request_disk().await;
                 sleep(if disk.is_some() { KEEPALIVE_INTERVAL } else { BACKOFF }).await;
             }
         });

@@ -58,6 +58,13 @@ async fn a_group_with_a_slow_voter_keeps_its_leader_and_commits() {
     let mut group = Group::new(3, |config| {
         (config.heartbeat_ms, config.election_min_ms, config.election_max_ms) = (200, 500, 1_000);
     });
+    // Founding the group needs all voters.
+    group.voters.iter_mut().for_each(Voter::start);
+    group.leader().await;
+    group.settled().await;
+    for voter in &mut group.voters {
+        voter.stop().await;
+    }
     let mut urls = Vec::new();
     for voter in &group.voters {
         urls.push(slow_link(voter.config.listen.clone(), Duration::from_millis(250)).await);

@@ -236,9 +236,12 @@ pub async fn until<T>(what: &str, poll: impl AsyncFn() -> Option<T>) -> T {
 /// Creates shows concurrently. Returns their ids once all are acknowledged.
 pub async fn create_shows(client: &RegistryClient, count: usize) -> Vec<ShowId> {
     let mut created = tokio::task::JoinSet::new();
+    // A call's deadline includes its wait for all earlier ones, and a slow machine cannot finish thousands in that time.
+    let turns = std::sync::Arc::new(tokio::sync::Semaphore::new(256));
     for i in 0..count {
-        let (client, home) = (client.clone(), REGIONS[i % REGIONS.len()]);
+        let (client, home, turns) = (client.clone(), REGIONS[i % REGIONS.len()], turns.clone());
         created.spawn(async move {
+            let _turn = turns.acquire().await.unwrap();
             let id = new_show(home);
             let record = client.create_show(id, &region(home)).await.unwrap();
             assert_eq!((record.owner.as_str(), record.epoch), (home, 1));
