@@ -161,7 +161,7 @@ impl World {
             self.counts.add("lead: refusal waits for proof");
             self.on_leader(who.at, show, |leader| {
                 leader.clock(now);
-                leader.nudge_all()
+                leader.resend_all()
             });
         }
     }

@@ -222,7 +222,7 @@ impl World {
                 self.stand_down(who.at, show);
             } else if !leads && now >= hosted.nudged + NUDGE {
                 hosted.nudged = now;
-                self.on_leader(who.at, show, Leader::nudge_all);
+                self.on_leader(who.at, show, Leader::resend_all);
             } else if leads {
                 self.on_leader(who.at, show, |leader| leader.tick(now));
                 self.decide_all(who.at, show);

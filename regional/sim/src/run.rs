@@ -164,9 +164,25 @@ impl World {
     fn is_over(&self) -> bool {
         let Some(healed) = self.healed_at else { return false };
         if self.now > healed + HEALED_WITHIN {
-            return true;
+            return self.served_at.contains(&None) || !self.waits_for_a_bank();
         }
         self.now > healed + 3_000 && self.served_at.iter().all(Option::is_some) && self.unsettled().is_none()
+    }
+
+    /// Whether a payment that its customer left at the bank may still be open. Its deadline is the end of the hold,
+    /// which a new leader can extend beyond [`HEALED_WITHIN`].
+    fn waits_for_a_bank(&self) -> bool {
+        use show::steps::{ChargeStatus, payment_deadline};
+        /// The skew of clocks, a round of the reconciler, and the calls that cancel the payment.
+        const CANCELED_WITHIN_MS: i64 = 10_000;
+        let overdue_before = crate::process::wall(self.now, -CANCELED_WITHIN_MS);
+        self.truths.iter().filter_map(|truth| truth.show.as_ref()).any(|show| {
+            show.payments.values().any(|payment| {
+                let status = self.provider.charges.get(&payment.id).map(|charge| charge.status);
+                matches!(status, Some(ChargeStatus::Pending | ChargeStatus::Canceled))
+                    && payment_deadline(show, &payment) > overdue_before
+            })
+        })
     }
 
     /// A call, payment, refund or replica that is not settled yet.
