@@ -138,11 +138,13 @@ pub async fn by_distance(
     after: Option<&(i64, Uuid)>,
     count: i64,
 ) -> anyhow::Result<Vec<(Cinema, i64)>> {
+    // A full turn is added to each angle, because Postgres rejects the underflow that an angle such as 1e-200 causes.
     let query = format!(
         "WITH placed AS (
              SELECT *, round(2 * 6371008.8 * asin(least(1, sqrt(
-                        sin(radians(latitude - $3) / 2) ^ 2
-                        + cos(radians(latitude)) * cos(radians($3)) * sin(radians(longitude - $4) / 2) ^ 2
+                        sin(radians(latitude - $3 + 360) / 2) ^ 2
+                        + cos(radians(latitude + 360)) * cos(radians($3 + 360))
+                          * sin(radians(longitude - $4 + 360) / 2) ^ 2
                     ))))::bigint AS distance_m
              FROM cinemas WHERE {FILTER})
          SELECT * FROM placed

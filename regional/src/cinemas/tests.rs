@@ -88,6 +88,9 @@ async fn cinemas_are_sorted_by_distance() {
     let fiji = test.get("/v1/cinemas?near=-17.0,-179.9&limit=1").await;
     assert_eq!(fiji.column("name"), ["Fiji"]);
     assert!(fiji.body["items"][0]["distance_m"].as_i64().unwrap() < 25_000);
+    // Postgres rejects a result that underflows.
+    create(&test, "Null Island", 1e-300, 0.0).await;
+    assert_eq!(test.get("/v1/cinemas?near=5e-324,1e-200&limit=1").await.column("name"), ["Null Island"]);
 }
 
 #[tokio::test]
