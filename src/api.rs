@@ -173,6 +173,10 @@ impl Api {
             let (failure, pause) = match request.send().await {
                 Ok(response) => match read(method, path, response).await {
                     Ok(value) => return Ok(value),
+                    // Overload outlasts a few short pauses, and retries at a constant rate prolong it.
+                    Err((failure @ Failure::Refused { status: 500.., .. }, pause)) => {
+                        (failure, pause.map(|pause| (pause * attempt).min(MAX_PAUSE)))
+                    }
                     Err(outcome) => outcome,
                 },
                 Err(error) => {
