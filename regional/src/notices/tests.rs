@@ -189,7 +189,8 @@ async fn pending_notices_reach_global_with_the_addresses_that_can_be_decrypted()
     test.deliver_month_keys();
     wait_until("an empty outbox", async || outbox::waiting(&client, 10).await.unwrap().is_empty()).await;
     let contacts = &test.app.contacts;
-    let sealed = contacts.encrypt("ada@example.org", guest.reservation, guest.at, None).await.unwrap();
+    let sealed = contacts.encrypt(Some("ada@example.org"), None, guest.reservation, guest.at, None).await;
+    let sealed = sealed.unwrap().0.unwrap();
     let guest = Notice { id: Uuid::now_v7(), recipient: Recipient::Guest(sealed), ..guest };
     put(&client, std::slice::from_ref(&guest)).await.unwrap();
     wait_until("the guest's notice", async || global.notices().len() == 2).await;

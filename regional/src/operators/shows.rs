@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use utoipa::ToSchema;
 
-use super::{RegionState, refused, who};
+use super::{RegionState, operator_name, refused};
 use crate::app::{App, db_failed};
 use crate::audit::{Line, RegistryCommandRecord};
 use crate::commands::RequestOrigin;

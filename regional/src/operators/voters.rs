@@ -12,7 +12,7 @@ use raft::client::RegistryError;
 use serde_json::json;
 
 use super::cluster::{RegistryView, registry_view};
-use super::{refused, who};
+use super::{operator_name, refused};
 use crate::app::App;
 use crate::audit::{Line, RegistryCommandRecord};
 use crate::commands::RequestOrigin;

@@ -27,7 +27,7 @@ async fn takings_count_for_the_day_on_which_money_moved() {
     db.execute(insert, &[&cinema.0]).await.unwrap();
 
     let (employee, manager) = (office.sign_in("employee"), office.sign_in("manager"));
-    let held = employee.reserve("1", &["A1", "A2"]).await;
+    let held = office.sign_in("customer").reserve("1", &["A1", "A2"]).await;
     let cash = json!({ "method": "cash" });
     employee.send("POST", &format!("/v1/reservations/{}/payments", held.id()), "2", cash).await;
     let card = employee.buy(&["B1", "B2", "B3"]).await;

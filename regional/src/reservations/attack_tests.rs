@@ -34,7 +34,7 @@ async fn an_employee_cannot_obtain_free_admission() {
     for (path, body) in
         [(&scans, undo), (&refunds, json!({ "reason": "bad film" })), (&payments, cash.clone())]
     {
-        let refused = employee.send("POST", path, "4", body).await;
+        let refused = employee.send("POST", path, path, body).await;
         assert_eq!((refused.status.as_u16(), refused.code()), (403, "forbidden"), "{path}");
     }
     assert_eq!(office.provider.totals(), (1000, 0));
