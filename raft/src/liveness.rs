@@ -199,12 +199,17 @@ impl LivenessTracker {
 
     fn region_changes(&self, registry: &Registry, now: BootTime) -> Vec<Command> {
         let is_healthy = |region: &RegionName| self.is_healthy(region, now);
+        // Regions catch up from those that are up. When the last of those is lost, waiting for that would never end.
+        // The new leader of each show fetches what it lacks from a majority.
+        let mut up = registry.regions().filter(|region| region.state == RegionState::Up).peekable();
+        let all_up_are_lost = up.peek().is_some() && up.all(|region| self.is_region_lost(&region.name, now));
         let change = |region: &RegionRecord| {
             let name = region.name.clone();
             if region.state == RegionState::Down {
                 let steady =
                     self.healthy_for(&name, now).is_some_and(|healthy| healthy >= self.timeouts.steady);
-                return steady.then_some(Command::RegionUp { region: name });
+                let is_needed = all_up_are_lost && !region.given_up && is_healthy(&name);
+                return (steady || is_needed).then_some(Command::RegionUp { region: name });
             }
             // Without a healthy region to take over, the shows stay where they are.
             let mut others_up = registry.regions().filter(|r| r.name != name && r.state == RegionState::Up);
@@ -516,6 +521,20 @@ mod tests {
         simulation.execute_due();
         assert_eq!(simulation.executed, []);
         assert_eq!(simulation.pass(2_000, &all(sessions, HEALTHY)), []);
+    }
+
+    #[test]
+    fn regions_that_are_catching_up_take_over_when_the_last_region_is_lost() {
+        let (mut simulation, sessions) = three_regions();
+        let states = |simulation: &Simulation| ["ap", "eu", "us"].map(|name| simulation.state(name));
+        let mut failing = all(sessions, UNHEALTHY);
+        failing[0] = all(sessions, HEALTHY)[0];
+        simulation.pass(8_000, &failing);
+        let behind = all(sessions, HeartbeatReport { healthy: true, caught_up: false });
+        simulation.pass(8_000, &behind);
+        assert_eq!(states(&simulation), [RegionState::Up, RegionState::Down, RegionState::Down]);
+        simulation.pass(4_000, &behind[1..]);
+        assert_eq!(states(&simulation), [RegionState::Down, RegionState::Up, RegionState::Up]);
     }
 
     #[test]
