@@ -134,9 +134,8 @@ impl ConfigInputs<'_> {
     }
 
     fn raft(&self, region: &RegionName, folder: &std::path::Path) -> Value {
-        let node_id = |r: &RegionName| {
-            self.regions.iter().position(|default_limits| default_limits == r).map_or(0, |i| i + 1)
-        };
+        let node_id =
+            |r: &RegionName| self.regions.iter().position(|region| region == r).map_or(0, |i| i + 1);
         let peers: Vec<Value> = self
             .regions
             .iter()

@@ -51,7 +51,7 @@ use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 use marquee::launcher::{Options, Platform};
-use world::{World, step, wait_until};
+use world::{World, step, wait_for_all_regions, wait_until};
 
 type Journey = fn(Arc<World>) -> Pin<Box<dyn Future<Output = ()> + Send>>;
 
@@ -179,7 +179,12 @@ async fn three_regions() {
         step(&format!("journey: {name}"));
         let started = Instant::now();
         // In a task of its own, so that a panic ends only this journey and the platform is still stopped.
-        if tokio::spawn(walk(world.clone())).await.is_err() {
+        let shared = world.clone();
+        let journey = async move {
+            wait_for_all_regions(&shared).await;
+            walk(shared).await;
+        };
+        if tokio::spawn(journey).await.is_err() {
             failed.push(*name);
         }
         let verdict = if failed.last() == Some(name) { "FAILED" } else { "passed" };

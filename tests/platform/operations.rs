@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use crate::client::{Client, Request, Response, list, text, unique_key};
 use crate::fixtures::{self, Show, adults};
-use crate::world::{World, kill, start, step, wait_until};
+use crate::world::{World, kill, start, step, wait_for_all_regions, wait_until};
 
 /// A restarted process is ready within this time.
 const RECOVERY_DEADLINE: Duration = Duration::from_secs(30);
@@ -21,11 +21,16 @@ pub async fn walk(world: Arc<World>) {
     let show = fixtures::new_show(world, "eu", 6, 10).await;
     let customer = world.customer("us").await.client;
     voters(world, &show, &customer).await;
+    wait_for_all_regions(world).await;
     regional(world, &show, &customer).await;
+    wait_for_all_regions(world).await;
     redis(world, &show, &customer).await;
     postgres(world, &show, &customer).await;
+    wait_for_all_regions(world).await;
     gateway(world, &show, &customer).await;
+    wait_for_all_regions(world).await;
     whole_region(world).await;
+    wait_for_all_regions(world).await;
     // Last, and with a new token, because no one can sign in while `global` is down.
     global(world, &show).await;
 }
@@ -185,6 +190,7 @@ async fn regional(world: &World, show: &Show, customer: &Client) {
     assert_eq!(again.ok(201)["id"], held["id"]);
     fixtures::pay(customer, &held, "tok_ok").await.ok(201);
 
+    wait_for_all_regions(world).await;
     step("kills the show's owner during a payment: the payment still completes, once");
     let owner = fixtures::owner(world, &show.id).await;
     let held = fixtures::reserve(customer, &show.id, &["B7"]).await;

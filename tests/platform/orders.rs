@@ -55,8 +55,11 @@ pub async fn walk(world: Arc<World>) {
     let manager = world.staff("manager", Some("us")).await;
     let path = format!("/v1/shows/{}", show.id);
     let before = manager.get(&path).await.ok(200);
-    manager.request(Method::PATCH, &path).json(json!({"starts_at": fixtures::in_hours(50)})).await.ok(200);
-    let after = manager.get(&path).await.ok(200);
+    let after = manager
+        .request(Method::PATCH, &path)
+        .json(json!({"starts_at": fixtures::in_hours(50)}))
+        .await
+        .ok(200);
     let [before, after] = [&before, &after].map(|show| text(show, "starts_at_local")[..16].replace('T', " "));
     for (address, count) in [(&own, 2), (&their, 1), (&guest, 1)] {
         for mail in wait_for_mails(world, address, RESCHEDULED, count).await {

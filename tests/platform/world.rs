@@ -219,6 +219,24 @@ pub fn step(line: &str) {
     let _ = writeln!(std::io::stderr(), "      · {line}");
 }
 
+/// Waits until every region is up. A region that returns is ready before it has caught up, and a fault during that time
+/// would be the second of two.
+pub async fn wait_for_all_regions(world: &World) {
+    let operator = world.staff("operator", None).await;
+    wait_until("every region to be up", Duration::from_secs(120), async || {
+        let cluster =
+            operator.get("/v1/cluster").attempt().await.ok().filter(|response| response.code() == 200);
+        let regions = cluster.map(|response| crate::client::list(&response.json(), "regions"));
+        if regions.is_some_and(|regions| regions.iter().all(|region| region["state"] == "up")) {
+            return Some(());
+        }
+        // The call reaches every voter, and would take processor time from the region that catches up.
+        tokio::time::sleep(Duration::from_millis(250)).await;
+        None
+    })
+    .await;
+}
+
 /// Kills a service, or all processes of a region or of `global`, with SIGKILL.
 pub async fn kill(world: &World, place: &str, service: Option<&str>) {
     let (place, service) = part(place, service);
