@@ -142,3 +142,10 @@ test('staff pages have no accessibility faults', async () => {
     await check(page, address);
   }
 });
+
+test('the counter shows seats that were sold before it was opened', async () => {
+  const show = await newShow();
+  await sell(show, 2);
+  const page = await visitAs('employee', `/staff/counter/${show}`);
+  await until(async () => (await page.getByRole('gridcell', { name: /, sold/ }).count()) === 2);
+});

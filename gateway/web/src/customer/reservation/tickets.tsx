@@ -1,6 +1,6 @@
 // A paid reservation: the tickets, and what can be done with them.
 
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 
 import { download } from '../../api/client.ts';
 import { now } from '../../api/clock.ts';
@@ -23,6 +23,10 @@ interface Props {
 
 export function Tickets({ reservation, codes, isOffline, onChange }: Props) {
   const [canceling, cancel] = useState(false);
+  // On a phone the customer has scrolled down to pay.
+  useEffect(() => {
+    scrollTo(0, 0);
+  }, []);
   const isOver = Date.parse(reservation.show.starts_at) < now();
   const valid = reservation.tickets.filter(ticket => ticket.status === 'valid');
   return (

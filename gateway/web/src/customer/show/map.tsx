@@ -1,6 +1,6 @@
 // The seat map as a component, with its buttons and its legend.
 
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 
 import type { Show } from '../../api/types.ts';
 import { createSeatMap, type SeatMap } from '../../seat-map/index.ts';
@@ -30,7 +30,8 @@ export function Map({ show, hall, chosen, known, onPick, onReady, withReasons = 
   const pick = useRef(onPick);
   pick.current = onPick;
 
-  useEffect(() => {
+  // Before the effects of the page, which pass on statuses that have arrived already.
+  useLayoutEffect(() => {
     const category = usualCategory(show);
     const prices = Object.fromEntries(hall.seats.map(seat => [seat.type, priceOf(show, seat, category)]));
     map.current = createSeatMap(host.current!, {

@@ -51,7 +51,8 @@ export function Booking({ reservation, onChange }: Props) {
           {show.cinema_name}, {show.hall_name}
         </p>
         <p class="soft">
-          {text.bookedAt(instant(reservation.created_at))} {reservation.contact_email ?? text.noContact}
+          {text.bookedAt(instant(reservation.created_at))} {reservation.contact_email ?? text.noContact}{' '}
+          {reservation.contact_name} {reservation.contact_phone}
         </p>
       </header>
       <div class="table">

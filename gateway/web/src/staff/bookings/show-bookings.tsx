@@ -9,8 +9,8 @@ import { ProblemPage } from '../../ui/problem.tsx';
 import { dateAndTime } from '../../ui/time.ts';
 import { allPages } from '../frame/lists.ts';
 
-const matches = ({ reference, contact_email, seats }: Reservation, wanted: string) =>
-  [reference, contact_email ?? '', ...seats.map(({ seat }) => seat)].some(text =>
+const matches = ({ reference, contact_email, contact_name, seats }: Reservation, wanted: string) =>
+  [reference, contact_email ?? '', contact_name ?? '', ...seats.map(({ seat }) => seat)].some(text =>
     text.toLowerCase().startsWith(wanted.trim().toLowerCase()),
   );
 
