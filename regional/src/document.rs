@@ -1,7 +1,7 @@
 //! The parts of the API document that the attributes of handlers cannot express.
 
 use anyhow::Context;
-use utoipa::openapi::schema::{Object, OneOf, Schema, Type};
+use utoipa::openapi::schema::{AnyOf, Object, Schema, Type};
 use utoipa::openapi::{OpenApi, Ref, RefOr};
 
 const TICKET: &str = "/v1/tickets/{id}";
@@ -35,13 +35,14 @@ pub fn split_ticket_formats(document: &mut OpenApi) -> anyhow::Result<()> {
 }
 
 /// A reservation has either `seats` or `best`. The handler reads one struct, for precise error messages; the document
-/// has a schema for each alternative, so that generated types exclude the other field.
+/// has a schema for each alternative, so that generated types exclude the other field. They are joined by
+/// `anyOf`, because Redocly does not recognize that they exclude each other and rejects `oneOf`.
 pub fn split_new_reservation(document: &mut OpenApi) -> anyhow::Result<()> {
     let schemas = &mut document.components.get_or_insert_default().schemas;
     let Some(RefOr::T(Schema::Object(mut both))) = schemas.remove("NewReservation") else {
         anyhow::bail!("new reservations are not documented");
     };
-    let mut either = OneOf::new();
+    let mut either = AnyOf::new();
     either.examples = std::mem::take(&mut both.examples);
     for (name, present, absent) in
         [("NamedSeatsReservation", "seats", "best"), ("BestSeatsReservation", "best", "seats")]
@@ -52,6 +53,6 @@ pub fn split_new_reservation(document: &mut OpenApi) -> anyhow::Result<()> {
         schemas.insert(name.into(), alternative.into());
         either.items.push(Ref::from_schema_name(name).into());
     }
-    schemas.insert("NewReservation".into(), Schema::OneOf(either).into());
+    schemas.insert("NewReservation".into(), Schema::AnyOf(either).into());
     Ok(())
 }

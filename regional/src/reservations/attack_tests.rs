@@ -184,3 +184,11 @@ async fn a_partner_has_access_to_its_own_sales_only() {
     stop.cancel();
     projector.await.unwrap();
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_manager_cannot_stop_the_audit_of_a_show_with_a_time_that_postgres_rejects() {
+    let office = BoxOffice::open().await;
+    let (path, body) =
+        (format!("/v1/shows/{}", office.show), json!({ "on_sale_at": "-009000-01-01T00:00:00Z" }));
+    assert_eq!(office.sign_in("manager").send("PATCH", &path, "1", body).await.fields(), ["on_sale_at"]);
+}

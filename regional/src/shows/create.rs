@@ -117,15 +117,26 @@ fn check(new: &NewShow, hall: &HallForShow, now: Timestamp) -> Result<Vec<PriceL
     } else if new.starts_at.duration_since(now) > FURTHEST {
         fault("starts_at".into(), "must be within two years".into());
     }
-    if new.on_sale_at.is_some_and(|at| at >= new.starts_at) {
-        fault("on_sale_at".into(), "must be before the start".into());
-    }
+    check_on_sale_at(new.on_sale_at, new.starts_at, &mut fault);
     check_seat_limit(new.max_seats_per_customer, &mut fault);
     let in_hall: BTreeSet<SeatType> =
         hall.layout.rows.iter().flat_map(|row| row.seats.iter().map(|seat| seat.kind)).collect();
     let lines = check_prices(&new.prices, hall.currency, &in_hall, &mut fault);
     common::http::reject_invalid_fields(faults)?;
     Ok(lines)
+}
+
+pub(super) fn check_on_sale_at(
+    at: Option<Timestamp>,
+    starts_at: Timestamp,
+    fault: &mut impl FnMut(String, String),
+) {
+    if at.is_some_and(|at| at >= starts_at) {
+        fault("on_sale_at".into(), "must be before the start".into());
+    } else if at.is_some_and(|at| at < Timestamp::UNIX_EPOCH) {
+        // A time that Postgres cannot store would stop the show's read models and audit lines.
+        fault("on_sale_at".into(), "must not be before 1970".into());
+    }
 }
 
 pub(super) fn check_seat_limit(limit: Option<u32>, fault: &mut impl FnMut(String, String)) {

@@ -15,7 +15,7 @@ use show::{ChangeShow, Command, SeatType};
 use utoipa::ToSchema;
 
 use super::booking;
-use super::create::{FURTHEST, NewPrice, check_prices, check_seat_limit};
+use super::create::{FURTHEST, NewPrice, check_on_sale_at, check_prices, check_seat_limit};
 use super::view::ShowView;
 use crate::app::App;
 use crate::commands::{
@@ -210,11 +210,9 @@ fn check(host: &ShowHandle, body: &ShowPatch) -> Result<ChangeShow, Problem> {
         return Err(Problem::invalid("starts_at", "must be in the future, within two years"));
     }
     let on_sale_at = body.on_sale_at.unwrap_or_else(|| host.read(|show| show.on_sale_at));
-    if on_sale_at.is_some_and(|at| at >= starts_at) {
-        return Err(Problem::invalid("on_sale_at", "must be before the start"));
-    }
     let mut faults = Vec::new();
     let mut fault = |field: String, message: String| faults.push(FieldError { field, message });
+    check_on_sale_at(on_sale_at, starts_at, &mut fault);
     check_seat_limit(body.max_seats_per_customer.flatten(), &mut fault);
     let prices = body.prices.as_ref().map(|prices| {
         let (currency, in_hall) = host.read(|show| {
