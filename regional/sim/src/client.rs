@@ -42,6 +42,7 @@ fn needs_staff(command: &Command) -> bool {
         Command::Cancel(command) => command.by_staff,
         Command::StartPayment(command) => command.method == Method::Cash,
         Command::Refund(_)
+        | Command::RefundManually(_)
         | Command::CheckIn(_)
         | Command::Exit(_)
         | Command::UndoScan(_)
@@ -65,12 +66,17 @@ pub struct KnownState {
     pub paid: Vec<ReservationId>,
     pub payments: Vec<PaymentId>,
     pub tickets: Vec<TicketId>,
+    /// All customers' payments for which money is owed, as staff see them.
+    pub owed: Vec<PaymentId>,
 }
 
 impl World {
     fn known(&self, show: u8, user: UserId) -> KnownState {
         let mut known = KnownState::default();
         let Some(state) = &self.truths[usize::from(show)].show else { return known };
+        known
+            .owed
+            .extend(state.payments.values().filter(|payment| payment.owed() > 0).map(|payment| payment.id));
         for reservation in state.of_customer(Some(user)) {
             known.own.push(reservation.id);
             match reservation.status {

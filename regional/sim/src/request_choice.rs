@@ -117,7 +117,8 @@ impl World {
                 ("cancel", Some(Command::Cancel(Cancel { reservation, seats, by_staff, refund })))
             }
             Want::Refund => {
-                let payment = *self.chance.one(&known.payments)?;
+                let payments = if known.owed.is_empty() { &known.payments } else { &known.owed };
+                let payment = *self.chance.one(payments)?;
                 let amount = self.chance.chance(500).then(|| i64::from(self.chance32() % 2_000));
                 let reason = "it was dark".to_owned();
                 if self.chance.chance(250) {
