@@ -62,6 +62,8 @@ pub enum Emphasis {
     Anything,
     /// Replica sets change while leaders are cut off.
     ReplicaSets,
+    /// The replica set and the owner of one show change faster than a new replica can catch up. Used only on request.
+    RapidChanges,
     /// Leaders replace each other quickly, and leave entries that only some regions hold.
     UncommittedTails,
     /// Stores go back in time while shows move.
@@ -82,6 +84,7 @@ impl Emphasis {
         let of: &[u64] = match self {
             Self::Anything => return chance.below(1 << 15),
             Self::ReplicaSets => &[0, 1, 2, 3, 5, 11, 13, 13, 13],
+            Self::RapidChanges => return 1 << 11 | 1 << 13,
             Self::UncommittedTails => &[0, 1, 2, 4, 5, 11, 14],
             Self::StoreLosses => &[0, 2, 4, 5, 6, 7, 9, 11],
             Self::StaleTail | Self::LateAppend => &[],
@@ -145,6 +148,17 @@ impl Setup {
             Emphasis::StaleTail => (3, 4, (20, 150)),
             Emphasis::LateAppend => (5, 6, (10, 60)),
             Emphasis::Timeouts | Emphasis::TimeoutsCancel => return self.timeouts(),
+            Emphasis::RapidChanges => {
+                return Self {
+                    regions: 5,
+                    shows: 1,
+                    pause: (50, 600),
+                    lose: 100,
+                    small_messages: true,
+                    page: 2,
+                    ..self
+                };
+            }
             _ => return self,
         };
         Self {

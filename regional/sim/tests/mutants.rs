@@ -13,7 +13,8 @@ const NOT_FOUND: &[Rule] = &[Rule::FetchedHead, Rule::IncarnationCounts];
 /// The faults that show soonest that a rule is needed.
 fn emphasis(rule: Rule) -> Option<Emphasis> {
     match rule {
-        Rule::PriorMajority | Rule::SettledAfterLed => Some(Emphasis::ReplicaSets),
+        Rule::PriorMajority => Some(Emphasis::ReplicaSets),
+        Rule::SettledAfterLed => Some(Emphasis::RapidChanges),
         Rule::ChooseByBallot => Some(Emphasis::UncommittedTails),
         Rule::UptoOfMessage => Some(Emphasis::StaleTail),
         Rule::RecoverFirst | Rule::RecoveryMajority => Some(Emphasis::StoreLosses),
@@ -59,7 +60,7 @@ fn the_simulation_notices_when_attempts_end_with_their_callers() {
 /// The scripts that show that a rule is needed must not break anything while all rules hold.
 #[test]
 fn scripts_break_no_invariant_while_all_rules_are_enabled() {
-    for emphasis in [Emphasis::StaleTail, Emphasis::LateAppend, Emphasis::Timeouts] {
+    for emphasis in [Emphasis::RapidChanges, Emphasis::StaleTail, Emphasis::LateAppend, Emphasis::Timeouts] {
         for seed in 1..=STORIES {
             if let Some(violation) = run_with(seed, None, Some(emphasis), false).broken {
                 panic!("seed {seed} of {emphasis:?} breaks {violation:?}");
