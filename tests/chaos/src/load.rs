@@ -146,10 +146,30 @@ impl Load {
             return;
         }
         let wish = self.command_to_retry().unwrap_or_else(|| self.new_command());
+        self.spawn(wish, None);
+    }
+
+    /// Begins a reservation for this show through this gateway, in addition to the random commands.
+    pub fn probe(self: &Arc<Self>, show: ShowId, gateway: usize) {
+        let mut rng = lock(&self.rng);
+        let command = PendingCommand {
+            kind: Kind::Reserve,
+            show,
+            customer: rng.random_range(0..self.stage.customers.len()),
+            path: format!("/v1/shows/{show}/reservations"),
+            body: seats(&mut rng),
+            key: format!("probe-{}", self.next.fetch_add(1, Ordering::Relaxed)),
+            reservation: None,
+            asked_at: Duration::ZERO,
+        };
+        self.spawn(command, Some(gateway));
+    }
+
+    fn spawn(self: &Arc<Self>, wish: PendingCommand, gateway: Option<usize>) {
         self.under_way.fetch_add(1, Ordering::Relaxed);
         let load = self.clone();
         tokio::spawn(async move {
-            load.ask(wish).await;
+            load.ask(wish, gateway).await;
             load.under_way.fetch_sub(1, Ordering::Relaxed);
         });
     }
@@ -211,18 +231,18 @@ impl Load {
         Some(held.swap_remove(no))
     }
 
-    async fn ask(&self, mut wish: PendingCommand) {
+    async fn ask(&self, mut wish: PendingCommand, gateway: Option<usize>) {
         let gateways = self.stage.gateways.len();
         // Most commands go to the gateway of the customer's region, repeated ones to any gateway.
         let repeat = wish.asked_at != Duration::ZERO;
-        let gateway = {
+        let gateway = gateway.unwrap_or_else(|| {
             let mut rng = lock(&self.rng);
             if repeat || rng.random_range(0..5) == 0 {
                 rng.random_range(0..gateways)
             } else {
                 wish.customer % gateways
             }
-        };
+        });
         let url = format!("{}{}", self.stage.gateways[gateway], wish.path);
         let token = self.tokens.read().map(|tokens| tokens[wish.customer].clone()).unwrap_or_default();
         let request = match wish.kind {
@@ -279,7 +299,7 @@ impl Load {
             if open.is_empty() || Instant::now() >= deadline {
                 return open.len();
             }
-            futures::future::join_all(open.into_iter().map(|wish| self.ask(wish))).await;
+            futures::future::join_all(open.into_iter().map(|wish| self.ask(wish, None))).await;
             tokio::time::sleep(Duration::from_millis(300)).await;
         }
     }

@@ -32,6 +32,9 @@ const HEALED_WITHIN: Duration = Duration::from_secs(60);
 /// once a minute.
 const REST_WITHIN: Duration = Duration::from_secs(120);
 const SETTLED_WITHIN: Duration = Duration::from_secs(60);
+/// On a slow machine the random commands are too few to reach every show through every gateway soon. So pairs that have
+/// not responded since the last fault get a command of their own this often.
+const PROBE_EVERY: Duration = Duration::from_secs(4);
 const STATUS_EVERY: Duration = Duration::from_secs(5);
 
 /// Returns whether S1 to S7 held and every show could be sold again.
@@ -256,8 +259,9 @@ async fn one(injector: &mut Injector, load: &Load, planned: &Planned) -> Injecte
 }
 
 /// Waits until every show has responded through every gateway. Returns how long that took.
-async fn all_serve(load: &Load) -> Option<Duration> {
+async fn all_serve(load: &Arc<Load>) -> Option<Duration> {
     let began = load.record.now();
+    let mut probed = began;
     loop {
         let now = load.record.now();
         let wanted = load.stage.shows.len() * load.stage.gateways.len();
@@ -276,6 +280,14 @@ async fn all_serve(load: &Load) -> Option<Duration> {
         if now.saturating_sub(began) > HEALED_WITHIN {
             print_progress(&format!("only {} of {wanted} pairs of show and gateway respond", served.len()));
             return None;
+        }
+        if now >= probed + PROBE_EVERY {
+            probed = now;
+            for show in &load.stage.shows {
+                let missing =
+                    (0..load.stage.gateways.len()).filter(|gateway| !served.contains(&(*show, *gateway)));
+                missing.for_each(|gateway| load.probe(*show, gateway));
+            }
         }
         tokio::time::sleep(Duration::from_millis(200)).await;
     }
