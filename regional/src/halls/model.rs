@@ -152,13 +152,28 @@ impl NewLayout {
 
 fn one_layout(rows: Option<Vec<NewRow>>, grid: Option<Grid>) -> Result<Layout, Vec<FieldError>> {
     match (rows, grid) {
-        (Some(rows), None) => checked(Layout { rows: placed(rows) }),
+        (Some(rows), None) => checked(Layout { rows: placed(rows) }).and_then(with_distinct_positions),
         (None, Some(grid)) => grid.layout(),
         _ => {
             let message = "send the layout either as `rows` or as `grid`".to_owned();
             Err(vec![FieldError { field: "rows".to_owned(), message }])
         }
     }
+}
+
+/// Rejects a seat at the position of another one, because seat maps could show only one of them.
+fn with_distinct_positions(layout: Layout) -> Result<Layout, Vec<FieldError>> {
+    let mut positions = std::collections::BTreeMap::new();
+    for (i, row) in layout.rows.iter().enumerate() {
+        for (j, seat) in row.seats.iter().enumerate() {
+            let hundredths = [seat.x, seat.y].map(|value| (value * 100.0).round() as i64);
+            if let Some(other) = positions.insert(hundredths, row.name_of(seat)) {
+                let message = format!("{} has the same position as {other}", row.name_of(seat));
+                return Err(vec![FieldError { field: format!("rows[{i}].seats[{j}].x"), message }]);
+            }
+        }
+    }
+    Ok(layout)
 }
 
 fn placed(rows: Vec<NewRow>) -> Vec<LayoutRow> {

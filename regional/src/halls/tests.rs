@@ -151,6 +151,7 @@ async fn invalid_halls_are_rejected_entirely() {
         (json!({"name": "1"}), "rows"),
         (json!({"name": "1", "rows": [], "grid": {"rows": 1, "seats": 1}}), "rows"),
         (json!({"name": "1", "rows": []}), "rows"),
+        (seats(json!([{"number": 1, "x": 0}, {"number": 2, "x": -0.0}])), "rows[0].seats[1].x"),
         (json!({"name": "", "grid": {"rows": 1, "seats": 1}}), "name"),
         (json!({"name": "1", "grid": {"rows": 0, "seats": 1}}), "grid.rows"),
         (json!({"name": "1", "grid": {"rows": -1, "seats": 1}}), "grid.rows"),
