@@ -220,6 +220,9 @@ impl ConfigInputs<'_> {
             "upstream": { "read_from_copies": true },
             "log_format": self.options.log_format,
         });
+        if let Some(requests) = self.options.max_in_flight {
+            config["upstream"]["max_in_flight"] = json!(requests);
+        }
         if self.options.no_limits {
             config["limits"] = no_limits();
         }

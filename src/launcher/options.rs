@@ -27,6 +27,8 @@ pub struct Options {
     pub hold_secs: Option<u64>,
     /// Raise the gateways' rate limits so that they reject no requests, for measurements.
     pub no_limits: bool,
+    /// The gateways' `upstream.max_in_flight`, if not their default.
+    pub max_in_flight: Option<u32>,
     /// How many shows a second return to their home region, 0 for none; `None` for the registry's default.
     pub home_per_sec: Option<u32>,
     /// Print no progress on standard error.
@@ -53,6 +55,7 @@ impl Default for Options {
             program: std::env::current_exe().unwrap_or_else(|_| "marquee".into()),
             hold_secs: None,
             no_limits: false,
+            max_in_flight: None,
             home_per_sec: None,
             quiet: true,
             log_format: LogFormat::Json,

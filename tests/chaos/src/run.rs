@@ -86,6 +86,9 @@ async fn within(
         program: marquee.to_owned(),
         hold_secs: Some(HOLD_SECS),
         no_limits: true,
+        // The default suits a process with cores of its own. Here it would admit more requests than a slow machine
+        // completes before their deadlines, and the gateways would never reject the excess.
+        max_in_flight: Some((arguments.rate / 6).max(16)),
         sites: places.sites.clone(),
         start_timeout: Duration::from_secs(180),
         stop: stop.clone(),
