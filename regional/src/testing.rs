@@ -44,7 +44,7 @@ use crate::Config;
 use crate::app::{App, AppDeps};
 use crate::config::Payments;
 use crate::metrics::Metrics;
-use crate::payments::{Changes, Provider};
+use crate::payments::{Changes, Means, Provider};
 use crate::projection::{ProjectionQueue, ReadModels};
 
 /// The region `eu` of `eu` and `us`.
@@ -448,7 +448,7 @@ impl Provider for NoProvider {
         Err(ProviderError::Unknown("no provider".into()))
     }
 
-    async fn charge(&self, _: PaymentId, _: Money, _: &str) -> Result<Charge, ProviderError> {
+    async fn charge(&self, _: PaymentId, _: Money, _: Means<'_>) -> Result<Charge, ProviderError> {
         Err(ProviderError::Unknown("no provider".into()))
     }
 

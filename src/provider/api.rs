@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use axum::extract::rejection::JsonRejection;
 use axum::extract::{Path, Query, Request, State};
-use axum::http::{StatusCode, header};
+use axum::http::{HeaderMap, StatusCode, header};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
@@ -16,7 +16,8 @@ use ring::hmac;
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::store::{Charge, Created, Refunded, Store};
+use super::bank;
+use super::store::{BANK_TOKENS, Charge, Created, Refunded, Store};
 
 /// Delay of a response that simulates a timeout; longer than clients wait.
 const LOST_RESPONSE: Duration = Duration::from_secs(30);
@@ -32,6 +33,7 @@ pub fn routes(store: Arc<Store>, api_key: &str) -> Router {
         .route("/v1/refunds", post(create_refund))
         .route("/v1/refunds/{id}", get(get_refund))
         .layer(middleware::from_fn_with_state(key, require_key))
+        .route("/bank/{id}/{secret}", get(bank::page).post(bank::decide))
         .route("/livez", get(async || "alive\n"))
         .with_state(store)
 }
@@ -70,7 +72,7 @@ async fn require_key(State(key): State<Arc<ApiKey>>, request: Request, next: Nex
 }
 
 /// An error response.
-struct Refusal {
+pub struct Refusal {
     status: StatusCode,
     code: &'static str,
     message: String,
@@ -83,7 +85,7 @@ impl IntoResponse for Refusal {
     }
 }
 
-fn error(status: StatusCode, code: &'static str, message: &str) -> Refusal {
+pub fn error(status: StatusCode, code: &'static str, message: &str) -> Refusal {
     Refusal { status, code, message: message.to_owned() }
 }
 
@@ -92,7 +94,7 @@ fn bad_request(message: &str) -> Refusal {
 }
 
 /// Runs blocking work on the store, and writes its changes and those that it has read to disk. An error is logged, and the caller gets a 500 without details.
-async fn run_on_store<T: Send + 'static>(
+pub async fn run_on_store<T: Send + 'static>(
     store: Arc<Store>,
     work: impl FnOnce(&Store) -> anyhow::Result<T> + Send + 'static,
 ) -> Result<T, Refusal> {
@@ -118,6 +120,7 @@ struct NewCharge {
     amount: i64,
     currency: String,
     token: String,
+    return_url: Option<String>,
 }
 
 #[derive(Deserialize)]
@@ -167,14 +170,20 @@ fn body<T>(body: Result<Json<T>, JsonRejection>) -> Result<T, Refusal> {
 
 async fn create_charge(
     State(store): State<Arc<Store>>,
+    headers: HeaderMap,
     charge: Result<Json<NewCharge>, JsonRejection>,
 ) -> Result<Response, Refusal> {
     let new = body(charge)?;
     check(&new.id, new.amount, Some(&new.currency))?;
-    let created =
-        run_on_store(store, move |s| s.create(&new.id, new.amount, &new.currency, &new.token)).await?;
+    let created = run_on_store(store.clone(), move |s| {
+        if BANK_TOKENS.contains(&&*new.token) {
+            s.add_bank_step(&new.id, new.return_url)?;
+        }
+        s.create(&new.id, new.amount, &new.currency, &new.token)
+    })
+    .await?;
     Ok(match created {
-        Created::Charge(charge) => Json(charge).into_response(),
+        Created::Charge(charge) => bank::with_action(store, &headers, charge).await?,
         Created::ResponseLost(charge) => {
             tokio::time::sleep(LOST_RESPONSE).await;
             Json(charge).into_response()
@@ -199,9 +208,13 @@ async fn create_charge(
     })
 }
 
-async fn get_charge(State(store): State<Arc<Store>>, Path(id): Path<String>) -> Result<Response, Refusal> {
-    Ok(match run_on_store(store, move |s| s.charge(&id)).await? {
-        Some(charge) => Json(charge).into_response(),
+async fn get_charge(
+    State(store): State<Arc<Store>>,
+    headers: HeaderMap,
+    Path(id): Path<String>,
+) -> Result<Response, Refusal> {
+    Ok(match run_on_store(store.clone(), move |s| s.charge(&id)).await? {
+        Some(charge) => bank::with_action(store, &headers, charge).await?,
         None => return Err(error(StatusCode::NOT_FOUND, "not_found", "there is no such charge")),
     })
 }

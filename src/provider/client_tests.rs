@@ -5,7 +5,7 @@ use std::time::Duration;
 use common::config::Secret;
 use common::{Money, PaymentId, RefundId, RegionName, ShowId};
 use jiff::Timestamp;
-use regional::payments::{HttpProvider, Provider as _};
+use regional::payments::{HttpProvider, Means, Provider as _};
 use show::refund_steps::Refunded;
 use show::steps::{Charge, ChargeStatus, ProviderError};
 
@@ -21,6 +21,10 @@ fn ids() -> (PaymentId, RefundId) {
     (PaymentId::new(show, now, 1), RefundId::new(show, now, 2))
 }
 
+fn card(token: &str) -> Means<'_> {
+    Means { token, return_url: None }
+}
+
 fn euros(amount: i64) -> Money {
     Money::new(amount * 100, "EUR".parse().unwrap())
 }
@@ -32,21 +36,24 @@ async fn errors_state_whether_a_charge_may_have_taken_effect() {
     let status = |charge: Option<Charge>| charge.map(|charge| charge.status);
     let (id, _) = ids();
     assert!(matches!(
-        client.charge(id, euros(10), "tok_busy").await,
+        client.charge(id, euros(10), card("tok_busy")).await,
         Err(ProviderError::Busy(pause)) if pause == Duration::from_secs(1)
     ));
     assert_eq!(status(client.find(id).await.unwrap()), None, "a busy provider charges nothing");
-    assert_eq!(client.charge(id, euros(10), "tok_busy").await.unwrap().status, ChargeStatus::Succeeded);
+    assert_eq!(client.charge(id, euros(10), card("tok_busy")).await.unwrap().status, ChargeStatus::Succeeded);
 
     let (id, _) = ids();
-    let conflict = client.charge(id, euros(10), "tok_in_progress").await;
+    let conflict = client.charge(id, euros(10), card("tok_in_progress")).await;
     assert!(matches!(conflict, Err(ProviderError::Unknown(_))), "{conflict:?}");
     assert_eq!(status(client.find(id).await.unwrap()), Some(ChargeStatus::Succeeded));
 
     let (id, _) = ids();
-    assert_eq!(client.charge(id, euros(10), "tok_abandoned").await.unwrap().status, ChargeStatus::Pending);
+    assert_eq!(
+        client.charge(id, euros(10), card("tok_abandoned")).await.unwrap().status,
+        ChargeStatus::Pending
+    );
     assert_eq!(client.cancel(id, euros(10)).await.unwrap().status, ChargeStatus::Canceled);
-    let refused = client.charge(ids().0, euros(0), "tok_ok").await;
+    let refused = client.charge(ids().0, euros(0), card("tok_ok")).await;
     assert!(matches!(refused, Err(ProviderError::Refused(_))), "{refused:?}");
 
     let denied = self::client(&provider, "another key").find(id).await;
@@ -66,7 +73,7 @@ async fn refunds_can_be_late_refused_and_returned() {
         ("tok_refund_refused", closed(), closed()),
     ] {
         let (payment, refund) = ids();
-        client.charge(payment, euros(10), token).await.unwrap();
+        client.charge(payment, euros(10), card(token)).await.unwrap();
         assert_eq!(client.find_refund(refund, payment).await.unwrap(), None);
         assert_eq!(client.refund(refund, payment, euros(4)).await.unwrap(), first, "{token}");
         let deadline = std::time::Instant::now() + Duration::from_secs(20);

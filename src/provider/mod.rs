@@ -6,6 +6,7 @@
 //! knows nothing about tickets. The card token of a charge selects its behaviour (`tok_ok`, `tok_late`, …).
 
 mod api;
+mod bank;
 #[cfg(test)]
 mod client_tests;
 mod store;

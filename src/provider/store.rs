@@ -24,7 +24,12 @@ const FAILED_ONCE: TableDefinition<&str, ()> = TableDefinition::new("failed_once
 const REFUND_FATES: TableDefinition<&str, &[u8]> = TableDefinition::new("refund_fates");
 /// (due time in milliseconds, refund id) of pending refunds.
 const LATE_REFUNDS: TableDefinition<(i64, &str), ()> = TableDefinition::new("late_refunds");
+/// Charge id → its [`BankStep`].
+const BANK_STEPS: TableDefinition<&str, &[u8]> = TableDefinition::new("bank_steps");
 const OUTBOX: TableDefinition<&str, &[u8]> = TableDefinition::new("outbox");
+
+/// The tokens of charges that wait for the customer on the bank's page.
+pub const BANK_TOKENS: &[&str] = &["tok_3d_secure"];
 
 /// Why a refund fails.
 const CARD_CLOSED: &str = "expired_or_canceled_card";
@@ -77,6 +82,14 @@ pub struct Refund {
     pub amount: i64,
     pub status: RefundStatus,
     pub reason: Option<String>,
+}
+
+/// The customer's confirmation of a charge on the bank's page.
+#[derive(Serialize, Deserialize)]
+pub struct BankStep {
+    /// Part of the page's URL, because the id of a charge is not secret.
+    pub secret: String,
+    pub return_url: Option<String>,
 }
 
 /// A webhook that no receiver has accepted yet.
@@ -136,6 +149,7 @@ impl Store {
         tx.open_table(FAILED_ONCE)?;
         tx.open_table(REFUND_FATES)?;
         tx.open_table(LATE_REFUNDS)?;
+        tx.open_table(BANK_STEPS)?;
         tx.open_table(OUTBOX)?;
         tx.commit()?;
         Ok(Self {
@@ -192,6 +206,7 @@ impl Store {
                 "tok_ok" | "tok_timeout" | "tok_in_progress" => (ChargeStatus::Succeeded, None),
                 _ if fate.is_some() => (ChargeStatus::Succeeded, None),
                 "tok_late" | "tok_abandoned" => (ChargeStatus::Pending, None),
+                _ if BANK_TOKENS.contains(&token) => (ChargeStatus::Pending, None),
                 "tok_declined" => (ChargeStatus::Declined, Some("card_declined")),
                 "tok_insufficient_funds" => (ChargeStatus::Declined, Some("insufficient_funds")),
                 "tok_timeout_lost" => return Ok(Created::RequestLost),
@@ -231,6 +246,30 @@ impl Store {
             "tok_in_progress" => Created::InProgress,
             _ => Created::Charge(created),
         })
+    }
+
+    /// Does nothing if the charge has a step already.
+    pub fn add_bank_step(&self, id: &str, return_url: Option<String>) -> anyhow::Result<()> {
+        let tx = self.begin_write()?;
+        if tx.open_table(BANK_STEPS)?.get(id)?.is_none() {
+            let step = BankStep { secret: format!("{:032x}", rand::random::<u128>()), return_url };
+            write(&mut tx.open_table(BANK_STEPS)?, id, &step)?;
+        }
+        Ok(tx.commit()?)
+    }
+
+    pub fn bank_step(&self, id: &str) -> anyhow::Result<Option<BankStep>> {
+        read(&self.db.begin_read()?.open_table(BANK_STEPS)?, id)
+    }
+
+    /// Captures or declines the charge if it is still pending.
+    pub fn end_bank_step(&self, id: &str, is_confirmed: bool) -> anyhow::Result<()> {
+        let tx = self.begin_write()?;
+        let declined = (!is_confirmed).then_some("authentication_failed");
+        end_charge(&tx, id, declined, Timestamp::now().as_millisecond())?;
+        tx.commit()?;
+        self.outbox_added.notify_one();
+        Ok(())
     }
 
     pub fn charge(&self, id: &str) -> anyhow::Result<Option<Charge>> {
@@ -381,7 +420,7 @@ impl Store {
             tx.abort()?;
         } else {
             for id in charges {
-                complete_charge(&tx, &id, now_ms)?;
+                end_charge(&tx, &id, None, now_ms)?;
             }
             for id in refunds {
                 end_refund(&tx, &id, now_ms)?;
@@ -452,13 +491,15 @@ fn take_due(
     Ok((due.into_iter().map(|(_, id)| id).collect(), next))
 }
 
-fn complete_charge(tx: &WriteTransaction, id: &str, now_ms: i64) -> anyhow::Result<()> {
+/// Captures a pending charge, or declines it for the reason `declined`.
+fn end_charge(tx: &WriteTransaction, id: &str, declined: Option<&str>, now_ms: i64) -> anyhow::Result<()> {
     let mut charges = tx.open_table(CHARGES)?;
     let Some(mut charge) = read::<Charge>(&charges, id)? else { return Ok(()) };
     if charge.status != ChargeStatus::Pending {
         return Ok(());
     }
-    charge.status = ChargeStatus::Succeeded;
+    charge.status = if declined.is_some() { ChargeStatus::Declined } else { ChargeStatus::Succeeded };
+    charge.reason = declined.map(str::to_owned);
     write(&mut charges, id, &charge)?;
     changed(tx, id)?;
     send_webhook(tx, &serde_json::json!({ "type": "charge.updated", "charge": charge }), now_ms)

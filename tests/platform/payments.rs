@@ -17,6 +17,7 @@ pub async fn walk(world: Arc<World>) {
     timed_out(world, &show, &customer).await;
     late(world, &show, &customer).await;
     abandoned(world, &show, &customer).await;
+    at_the_bank(world, &show, &customer).await;
     fails_once(world, &show, &customer).await;
     cash(world, &show, &customer).await;
     forged_webhook(world, &show, &customer).await;
@@ -137,6 +138,32 @@ async fn abandoned(world: &World, show: &str, customer: &Client) {
     assert_eq!(paid["status"], "completed", "{paid}");
     assert_not_charged(world, &text(&waiting, "id")).await;
     assert_charged(world, &text(&paid, "id"), ADULT).await;
+}
+
+async fn at_the_bank(world: &World, show: &str, customer: &Client) {
+    step("3-D Secure: only the confirmation of a payment that is still pending charges the card");
+    let held = fixtures::reserve(customer, show, &["C5"]).await;
+    let path = format!("/v1/reservations/{}/payments", text(&held, "id"));
+    let back = "https://shop.example/return?order=1";
+    let card = |url: &str| json!({"method": "card", "token": "tok_3d_secure", "return_url": url});
+    customer.post_once(&path, card("javascript:alert(1)")).await.names_field("return_url");
+    let browser = reqwest::Client::builder().redirect(reqwest::redirect::Policy::none()).build().unwrap();
+    let decide = async |payment: &Value, confirm: bool| {
+        let url = text(&payment["action"], "url");
+        let guessed = browser.post(format!("{url}0?confirm=true")).send().await.unwrap();
+        assert_eq!(guessed.status(), 404);
+        let response = browser.post(format!("{url}?confirm={confirm}")).send().await.unwrap();
+        assert_eq!(response.headers()["location"], back);
+        customer.post(&format!("/v1/payments/{}/refresh", text(payment, "id")), json!({})).await.ok(200)
+    };
+    let rejected = customer.post_once(&path, card(back)).await.ok(201);
+    assert_eq!(decide(&rejected, false).await["reason"], "authentication_failed");
+    let replaced = customer.post_once(&path, card(back)).await.ok(201);
+    let confirmed = customer.post_once(&path, card(back)).await.ok(201);
+    assert_eq!(decide(&replaced, true).await["reason"], "replaced");
+    assert_not_charged(world, &text(&replaced, "id")).await;
+    assert_eq!(decide(&confirmed, true).await["status"], "completed");
+    assert_charged(world, &text(&confirmed, "id"), ADULT).await;
 }
 
 async fn fails_once(world: &World, show: &str, customer: &Client) {

@@ -33,6 +33,9 @@ pub struct Charge {
     pub status: ChargeStatus,
     #[serde(default)]
     pub reason: Option<String>,
+    /// The page on which the customer continues a pending payment. The URL contains a secret, so it is not journaled.
+    #[serde(default)]
+    pub action_url: Option<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
@@ -235,7 +238,7 @@ mod tests {
     use super::*;
 
     fn charge(status: ChargeStatus) -> Heard {
-        Ok(Some(Charge { id: String::new(), status, reason: None }))
+        Ok(Some(Charge { id: String::new(), status, reason: None, action_url: None }))
     }
 
     fn unknown() -> Heard {

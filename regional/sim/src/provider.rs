@@ -90,7 +90,12 @@ impl Provider {
 }
 
 fn told(payment: PaymentId, booked: &Booked) -> ProviderRecord {
-    ProviderRecord::Charge(Some(Charge { id: payment.to_string(), status: booked.status, reason: None }))
+    ProviderRecord::Charge(Some(Charge {
+        id: payment.to_string(),
+        status: booked.status,
+        reason: None,
+        action_url: None,
+    }))
 }
 
 impl World {

@@ -18,7 +18,8 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::saga::{self, SettlementError};
+use super::action::{self, PaymentAction};
+use super::saga::{self, Progress, SettlementError};
 use super::view::{PaymentView, RefundView};
 use super::webhook;
 use super::{owed, refund_list};
@@ -37,6 +38,7 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/payments", Permission::SignedIn),
     ("GET", "/v1/payments/{id}", Permission::OwnerOr("payment", "read")),
     ("GET", "/v1/payments/{id}/refunds", Permission::OwnerOr("payment", "read")),
+    ("POST", "/v1/payments/{id}/refresh", Permission::OwnerOr("payment", "read")),
     ("POST", "/v1/payments/{id}/refunds", Permission::Role("refund", "create")),
     ("POST", "/v1/payments/{id}/manual-refunds", Permission::Role("refund", "create")),
     ("GET", "/v1/owed-money", Permission::SignedIn),
@@ -49,6 +51,7 @@ pub fn routes() -> OpenApiRouter<App> {
         .routes(routes!(pay, of_reservation))
         .routes(routes!(own))
         .routes(routes!(read))
+        .routes(routes!(action::refresh))
         .routes(routes!(refund, refund_list::of_payment))
         .routes(routes!(owed::refund_manually))
         .routes(routes!(owed::list_owed))
@@ -62,12 +65,18 @@ struct NewPayment {
     /// The payment provider's token for the card or account. Absent for cash, and not needed if the total is zero.
     #[schema(max_length = 255, example = "tok_ok")]
     token: Option<String>,
+    /// Where the customer returns after the payment's `action`: an `http` or `https` URL.
+    #[schema(max_length = 2000, example = "https://tickets.example/return")]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    return_url: Option<String>,
 }
 
 /// Pay for a reservation
 ///
 /// Charges the reservation's total. A `completed` payment issues the tickets; a `pending` payment completes
 /// or fails later. A retry with the same key never charges twice.
+///
+/// If the payment has an `action`, send the customer to its `url`, and refresh the payment when the customer returns.
 #[utoipa::path(
     post, path = "/v1/reservations/{id}/payments", tag = "payments", operation_id = "create_payment",
     params(("id" = ReservationId, Path), ("Idempotency-Key" = String, Header, description = "Choose a new key for each payment, and send the same key when you retry")),
@@ -112,11 +121,12 @@ async fn pay(
     let operation = format!("POST /v1/reservations/{id}/payments");
     let request = caller.request(command, Some(&key), &operation, &body)?;
     // Runs in a task of its own, so that the payment is completed even if the client disconnects.
-    let task = tokio::spawn(async move { carry_out(&app, id, request).await });
+    let task = tokio::spawn(async move { carry_out(&app, id, request, body.return_url.as_deref()).await });
     task.await.map_err(Problem::internal)?
 }
 
 fn check(body: &NewPayment) -> Result<(), Problem> {
+    body.return_url.as_deref().map(action::check_return_url).transpose()?;
     let usable =
         |token: &str| (1..=255).contains(&token.len()) && token.bytes().all(|b| b.is_ascii_graphic());
     match (body.method, &body.token) {
@@ -128,12 +138,19 @@ fn check(body: &NewPayment) -> Result<(), Problem> {
     }
 }
 
-async fn carry_out(app: &App, id: ReservationId, request: CommandRequest) -> Result<Response, ErrorResponse> {
+async fn carry_out(
+    app: &App,
+    id: ReservationId,
+    request: CommandRequest,
+    return_url: Option<&str>,
+) -> Result<Response, ErrorResponse> {
     let CommandOutcome { host, group, repeated } = send_command(app, id.show(), request).await?;
     let payment = group.as_deref().and_then(|group| started(&host, group));
     let payment = payment.ok_or_else(|| Problem::internal("a payment left no event"))?;
     if payment.first().is_some() {
-        return Ok(answer(&host, &payment, repeated));
+        // The first response may have been lost, and only the provider stores the action.
+        let Progress { host, action_url } = action::query_provider(app, host, &payment).await?;
+        return Ok(answer(&host, &payment, action_url, repeated));
     }
     let Some(_under_way) = app.begin_payment(payment.id) else {
         let detail = "a request with this key is being carried out; wait for its answer";
@@ -143,18 +160,18 @@ async fn carry_out(app: &App, id: ReservationId, request: CommandRequest) -> Res
         // The process that started the payment has stopped, so it is unknown whether the provider was called.
         saga::settle(app, &host, &payment, Timestamp::now()).await
     } else {
-        saga::charge(app, &host, &payment).await
+        saga::charge(app, &host, &payment, return_url).await
     };
     match settled {
-        Ok(host) => {
+        Ok(Progress { host, action_url }) => {
             let payment =
                 host.read(|show| show.payments.get(&payment.id).map(WithId::to_owned)).unwrap_or(payment);
-            Ok(answer(&host, &payment, repeated))
+            Ok(answer(&host, &payment, action_url, repeated))
         }
         Err(SettlementError::Host(error)) => Err(error.into()),
         Err(error) => {
             tracing::warn!(payment = %payment.id, %error, "cannot settle a payment yet, will retry");
-            Ok(answer(&host, &payment, repeated))
+            Ok(answer(&host, &payment, None, repeated))
         }
     }
 }
@@ -169,9 +186,17 @@ fn started(host: &ShowHandle, group: &CommandRecord) -> Option<Owned<Payment>> {
 }
 
 /// The payment's first result, or its present state if there is no result yet.
-fn answer(host: &ShowHandle, payment: &Owned<Payment>, repeated: bool) -> Response {
+fn answer(
+    host: &ShowHandle,
+    payment: &Owned<Payment>,
+    action_url: Option<String>,
+    repeated: bool,
+) -> Response {
     let first = payment.first().unwrap_or(FirstResult::Pending);
-    let view = host.read(|show| PaymentView::first(show, payment.with_id(), &first));
+    let view = host.read(|show| PaymentView {
+        action: PaymentAction::of(show, payment.id, action_url),
+        ..PaymentView::first(show, payment.with_id(), &first)
+    });
     let response = match first {
         FirstResult::Failed { reason, declined: true } => with_show_headers(
             host,
@@ -218,17 +243,28 @@ async fn read(
     authorized: Authorized,
     Path(id): Path<PaymentId>,
 ) -> Result<Response, Problem> {
+    let (host, payment) = load_payment(&app, &authorized, id).await?;
+    let view = host.read(|show| PaymentView::of(show, payment.with_id()));
+    Ok(with_show_headers(&host, Json(view)))
+}
+
+/// The payment, if the caller may read it.
+pub(super) async fn load_payment(
+    app: &App,
+    authorized: &Authorized,
+    id: PaymentId,
+) -> Result<(ShowHandle, Owned<Payment>), Problem> {
     let host = app.show_handle(id.show(), "payment").await?;
     let found = host.read(|show| {
         let payment = show.payments.get(&id)?;
-        let owner = access::owner(&app, &authorized, id.show(), &show.reservation_of(&payment));
-        Some((PaymentView::of(show, payment), owner))
+        let owner = access::owner(app, authorized, id.show(), &show.reservation_of(&payment));
+        Some((payment.to_owned(), owner))
     });
-    let Some((view, owner)) = found else {
+    let Some((payment, owner)) = found else {
         return Err(host.if_current(Problem::not_found("payment")).await);
     };
     authorized.require_owner(owner, "payment")?;
-    Ok(with_show_headers(&host, Json(view)))
+    Ok((host, payment))
 }
 
 const PAYMENTS: &str = "

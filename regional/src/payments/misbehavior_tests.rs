@@ -200,3 +200,27 @@ async fn a_webhook_about_a_foreign_payment_is_accepted_and_a_forged_one_is_not()
         assert_eq!((forged.status.as_u16(), forged.code()), (400, "webhook-signature-invalid"));
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_return_from_the_bank_completes_a_payment_without_a_webhook() {
+    let office = BoxOffice::open().await;
+    let customer = office.sign_in("customer");
+    let held = customer.reserve("1", &["A1"]).await;
+    let waiting = customer.pay("2", held.id(), WAITING).await;
+    let url = format!("https://bank.example/{}", waiting.id());
+    assert_eq!(waiting.body["action"]["url"], url);
+    assert!((300..=600).contains(&waiting.body["action"]["expires_in_seconds"].as_i64().unwrap()));
+    let again = customer.pay("2", held.id(), WAITING).await;
+    assert!(again.is_replayed() && again.body["action"]["url"] == url, "{}", again.body);
+
+    let path = format!("/v1/payments/{}/refresh", waiting.id());
+    let refresh = async |caller: &Caller<'_>| caller.send("POST", &path, "3", json!({})).await;
+    assert_eq!(refresh(&office.sign_in("customer")).await.status, 404);
+    assert_eq!(refresh(&customer).await.body["action"]["url"], url, "the return alone pays nothing");
+    office.provider.capture(waiting.id().parse().unwrap(), Money::new(1000, "EUR".parse().unwrap()));
+    office.provider.lose_responses(true);
+    assert_eq!(refresh(&customer).await.code(), "provider-unavailable");
+    office.provider.lose_responses(false);
+    let paid = refresh(&customer).await.body;
+    assert_eq!((&paid["status"], &paid["action"]), (&json!("completed"), &Value::Null));
+}

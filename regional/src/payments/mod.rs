@@ -4,6 +4,7 @@
 //! the payment's id as its idempotency key. An unknown outcome is settled by querying the provider, never assumed.
 //! Every captured amount ends as a paid reservation or as a full refund.
 
+mod action;
 mod http;
 #[cfg(test)]
 mod misbehavior_tests;
@@ -20,6 +21,6 @@ pub mod view;
 mod webhook;
 
 pub use http::{PERMISSIONS, routes};
-pub use provider::{Changes, HttpProvider, ListedCharge, Provider};
+pub use provider::{Changes, HttpProvider, ListedCharge, Means, Provider};
 pub use provider_comparison::{Differences, ProviderComparison};
 pub use reconcile::{Reconciler, cancel_remaining};

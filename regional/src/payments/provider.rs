@@ -33,11 +33,19 @@ pub struct Changes {
     pub next: Option<String>,
 }
 
+/// How the customer pays.
+#[derive(Clone, Copy)]
+pub struct Means<'a> {
+    pub token: &'a str,
+    /// Where the provider redirects the customer after an action.
+    pub return_url: Option<&'a str>,
+}
+
 #[tonic::async_trait]
 pub trait Provider: Send + Sync {
     /// Charges an amount under the payment's id. Repeating the call with the same id returns the outcome of the first
     /// call.
-    async fn charge(&self, id: PaymentId, amount: Money, token: &str) -> Result<Charge, ProviderError>;
+    async fn charge(&self, id: PaymentId, amount: Money, means: Means<'_>) -> Result<Charge, ProviderError>;
     /// Returns the charge with this id, or `None` if the provider does not know it.
     async fn find(&self, id: PaymentId) -> Result<Option<Charge>, ProviderError>;
     /// Cancels the charge with this id, unless it was captured already. An unknown id is created as canceled, so that
@@ -71,6 +79,8 @@ struct NewCharge<'a> {
     amount: i64,
     currency: Currency,
     token: &'a str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    return_url: Option<&'a str>,
 }
 
 #[derive(Serialize)]
@@ -156,8 +166,9 @@ fn missing(what: &str) -> ProviderError {
 
 #[tonic::async_trait]
 impl Provider for HttpProvider {
-    async fn charge(&self, id: PaymentId, amount: Money, token: &str) -> Result<Charge, ProviderError> {
-        let body = NewCharge { id, amount: amount.amount, currency: amount.currency, token };
+    async fn charge(&self, id: PaymentId, amount: Money, means: Means<'_>) -> Result<Charge, ProviderError> {
+        let Means { token, return_url } = means;
+        let body = NewCharge { id, amount: amount.amount, currency: amount.currency, token, return_url };
         let request = self.client.post(format!("{}/v1/charges", self.url)).json(&body);
         self.call(request).await?.ok_or_else(|| missing("charges"))
     }

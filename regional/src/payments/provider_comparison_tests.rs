@@ -12,6 +12,7 @@ use show::steps::{Charge, ProviderError};
 use show::{Command, CommandRequest, Event, Method, Outcome, StartPayment};
 
 use super::*;
+use crate::payments::Means;
 use crate::payments::{Changes, Provider};
 use crate::testing::process_by;
 
@@ -38,14 +39,18 @@ impl Books {
 
 #[tonic::async_trait]
 impl Provider for Books {
-    async fn charge(&self, _: PaymentId, _: Money, _: &str) -> Result<Charge, ProviderError> {
+    async fn charge(&self, _: PaymentId, _: Money, _: Means<'_>) -> Result<Charge, ProviderError> {
         panic!("the comparison must not charge")
     }
 
     async fn find(&self, id: PaymentId) -> Result<Option<Charge>, ProviderError> {
         let books = self.0.lock().unwrap();
-        let charge =
-            |listed: &ListedCharge| Charge { id: listed.id.clone(), status: listed.status, reason: None };
+        let charge = |listed: &ListedCharge| Charge {
+            id: listed.id.clone(),
+            status: listed.status,
+            reason: None,
+            action_url: None,
+        };
         Ok(books.get(&id).map(charge))
     }
 

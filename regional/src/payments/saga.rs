@@ -8,7 +8,7 @@ use show::refund_steps::{RefundCall, RefundNext, RefundSteps, Refunded};
 use show::steps::{Call, Next, ProviderError, Steps, goes_back_by_provider};
 use show::{Command, CommandRequest, Event, Outcome, Owned, Payment, RefundStatus, WithId};
 
-use super::owed;
+use super::{Means, owed};
 use crate::app::App;
 
 /// Why a payment or refund cannot be completed now. The reconciler tries again.
@@ -22,13 +22,22 @@ pub enum SettlementError {
     Database(anyhow::Error),
 }
 
+/// The result of the calls for one payment.
+pub struct Progress {
+    /// The leader that has journaled the result.
+    pub host: ShowHandle,
+    /// The page on which the customer continues the payment.
+    pub action_url: Option<String>,
+}
+
 /// Charges a payment whose start was just committed, and journals the outcome.
 pub async fn charge(
     app: &App,
     host: &ShowHandle,
     payment: &Owned<Payment>,
-) -> Result<ShowHandle, SettlementError> {
-    run_steps(app, host, payment, Steps::charge()).await
+    return_url: Option<&str>,
+) -> Result<Progress, SettlementError> {
+    run_steps(app, host, payment, return_url, Steps::charge()).await
 }
 
 /// Settles a payment that has no outcome yet. If the provider knows the payment, its state there is the outcome.
@@ -39,9 +48,9 @@ pub async fn settle(
     host: &ShowHandle,
     payment: &Owned<Payment>,
     now: Timestamp,
-) -> Result<ShowHandle, SettlementError> {
+) -> Result<Progress, SettlementError> {
     let steps = host.read(|show| Steps::settle(show, payment, now));
-    run_steps(app, host, payment, steps).await
+    run_steps(app, host, payment, None, steps).await
 }
 
 /// Queries the provider after a hint that a payment has changed, and journals the payment's state there.
@@ -49,8 +58,8 @@ pub async fn settle_after_hint(
     app: &App,
     host: &ShowHandle,
     payment: &Owned<Payment>,
-) -> Result<ShowHandle, SettlementError> {
-    run_steps(app, host, payment, Steps::hinted()).await
+) -> Result<Progress, SettlementError> {
+    run_steps(app, host, payment, None, Steps::hinted()).await
 }
 
 /// Cancels a pending payment at the provider, because the customer tries another way to pay, or wants other seats.
@@ -59,8 +68,10 @@ pub async fn give_up(app: &App, host: &ShowHandle, id: PaymentId) -> bool {
     // A request of this process is charging the payment at the moment.
     let Some(_under_way) = app.begin_payment(id) else { return false };
     let Some(payment) = host.read(|show| show.payments.get(&id).map(WithId::to_owned)) else { return false };
-    match run_steps(app, host, &payment, Steps::give_up()).await {
-        Ok(host) => host.read(|show| show.payments.get(&id).is_some_and(|payment| !payment.is_open())),
+    match run_steps(app, host, &payment, None, Steps::give_up()).await {
+        Ok(Progress { host, .. }) => {
+            host.read(|show| show.payments.get(&id).is_some_and(|payment| !payment.is_open()))
+        }
         Err(why) => {
             tracing::warn!(payment = %id, %why, "cannot cancel a pending payment now");
             false
@@ -72,26 +83,32 @@ async fn run_steps(
     app: &App,
     host: &ShowHandle,
     payment: &Owned<Payment>,
+    return_url: Option<&str>,
     (mut steps, mut call): (Steps, Call),
-) -> Result<ShowHandle, SettlementError> {
+) -> Result<Progress, SettlementError> {
     let (amount, token) = (money(host, payment.amount), payment.token().unwrap_or_default());
     loop {
         let heard = match call {
-            Call::Charge => app.provider.charge(payment.id, amount, token).await.map(Some),
+            Call::Charge => {
+                app.provider.charge(payment.id, amount, Means { token, return_url }).await.map(Some)
+            }
             Call::Find => app.provider.find(payment.id).await,
             Call::Cancel => app.provider.cancel(payment.id, amount).await.map(Some),
         };
         if let Err(error) = &heard {
             tracing::warn!(payment = %payment.id, ?call, %error, "a call to the provider failed");
         }
+        let action_url = heard.as_ref().ok().and_then(|charge| charge.as_ref()?.action_url.clone());
         match steps.heard(heard) {
             Next::Call(next) => call = next,
             Next::CallLater(next, pause) => {
                 tokio::time::sleep(pause).await;
                 call = next;
             }
-            Next::Journal(outcome) => return journal(app, payment.id, outcome).await,
-            Next::Nothing => return Ok(host.clone()),
+            Next::Journal(outcome) => {
+                return Ok(Progress { host: journal(app, payment.id, outcome).await?, action_url });
+            }
+            Next::Nothing => return Ok(Progress { host: host.clone(), action_url }),
             Next::Stuck(error) => return Err(error.into()),
         }
     }

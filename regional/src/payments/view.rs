@@ -8,6 +8,7 @@ use show::{FirstResult, Method, Moment, Payment, PaymentStatus, Refund, RefundSt
 use tokio_postgres::Row;
 use utoipa::ToSchema;
 
+use super::action::PaymentAction;
 use crate::reservations::list::named;
 
 #[derive(Clone, Debug, Serialize, ToSchema)]
@@ -27,6 +28,10 @@ pub struct PaymentView {
     /// The last change of the payment or of one of its refunds.
     pub updated_at: Timestamp,
     pub settled_at: Option<Timestamp>,
+    /// What the customer must do to continue a pending payment. Only the responses to creating and to refreshing a
+    /// payment contain it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub action: Option<PaymentAction>,
 }
 
 impl PaymentView {
@@ -44,6 +49,7 @@ impl PaymentView {
             created_at: payment.started_at.time(),
             updated_at: payment.updated_at.time(),
             settled_at: payment.settled_at.map(Moment::time),
+            action: None,
         }
     }
 
@@ -66,6 +72,7 @@ impl PaymentView {
             created_at: row.get("created_at"),
             updated_at: row.get("updated_at"),
             settled_at: row.get("settled_at"),
+            action: None,
         })
     }
 

@@ -8,7 +8,7 @@ use jiff::Timestamp;
 use show::refund_steps::Refunded;
 use show::steps::{Charge, ChargeStatus, ProviderError};
 
-use crate::payments::{Changes, ListedCharge, Provider};
+use crate::payments::{Changes, ListedCharge, Means, Provider};
 
 /// The provider declines this token, and leaves charges with [`WAITING`] pending. It accepts every other.
 pub const DECLINED: &str = "tok_declined";
@@ -81,6 +81,7 @@ impl Records {
             id: id.to_string(),
             status: *status,
             reason: None,
+            action_url: (*status == ChargeStatus::Pending).then(|| format!("https://bank.example/{id}")),
         };
         self.respond(self.charges.get(&id).map(charge))
     }
@@ -98,8 +99,8 @@ impl Records {
 
 #[tonic::async_trait]
 impl Provider for FakeProvider {
-    async fn charge(&self, id: PaymentId, amount: Money, token: &str) -> Result<Charge, ProviderError> {
-        let status = match token {
+    async fn charge(&self, id: PaymentId, amount: Money, means: Means<'_>) -> Result<Charge, ProviderError> {
+        let status = match means.token {
             DECLINED => ChargeStatus::Declined,
             WAITING => ChargeStatus::Pending,
             _ => ChargeStatus::Succeeded,

@@ -103,6 +103,22 @@ test('when the bank answers late, the tickets appear without a reload', async ()
   await tickets(page).waitFor();
 });
 
+test('a customer leaves the bank’s page, continues, rejects the payment and pays again', async () => {
+  const page = await visit(`/shows/${await findShow(10)}`);
+  await hold(page, 'D', 6);
+  await page.getByLabel('Card with 3-D Secure').check();
+  await payButton(page).click();
+  await page.getByRole('heading', { name: 'Test bank' }).waitFor();
+  await page.goBack();
+  await page.getByRole('link', { name: 'Continue the payment' }).click();
+  await page.getByRole('button', { name: 'Reject' }).click();
+  await page.getByText('The last payment was not completed').waitFor();
+  await page.getByLabel('Card with 3-D Secure').check();
+  await payButton(page).click();
+  await page.getByRole('button', { name: 'Confirm' }).click();
+  await tickets(page).waitFor();
+});
+
 for (const days of [-4, 4]) {
   test(`a clock that is wrong by ${days} days does no harm`, async () => {
     // One of the devices believes that the show is over.

@@ -15,11 +15,18 @@ async function isUp(): Promise<boolean> {
   return items.every(({ status }) => status === 'up');
 }
 
-test('a region is lost while somebody chooses seats', { skip }, async () => {
+test('a region is lost while one customer chooses seats and another is at the bank', { skip }, async () => {
   const { name, display_name } = lost!;
   const operator = await visitAs('operator', '/operator');
   const customer = await visit(`/shows/${await newShow({ region: name })}`);
   await seat(customer, 'C', 3).click();
+  const atBank = await visit(new URL(customer.url()).pathname);
+  await seat(atBank, 'D', 5).click();
+  await atBank.getByRole('button', { name: 'Continue to payment' }).click();
+  await giveName(atBank);
+  await atBank.getByLabel('Card with 3-D Secure').check();
+  await atBank.getByRole('button', { name: /^Pay/ }).click();
+  await atBank.getByRole('heading', { name: 'Test bank' }).waitFor();
   await operator.locator(`#${name}`).getByText('Up', { exact: true }).waitFor();
   const resume = lose(name);
   try {
@@ -33,6 +40,9 @@ test('a region is lost while somebody chooses seats', { skip }, async () => {
 
     await customer.getByRole('button', { name: /^Pay/ }).click();
     await customer.getByRole('img', { name: 'QR code of seat C4' }).waitFor();
+
+    await atBank.getByRole('button', { name: 'Confirm' }).click();
+    await atBank.getByRole('img', { name: 'QR code of seat D5' }).waitFor();
   } finally {
     resume();
     // Also after a failure, because the other tests need all regions.

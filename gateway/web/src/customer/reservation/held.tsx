@@ -1,7 +1,5 @@
 // A reservation that is not paid yet.
 
-import { useEffect } from 'preact/hooks';
-
 import { call } from '../../api/client.ts';
 import { stored } from '../../api/storage.ts';
 import type { Payment, Reservation } from '../../api/types.ts';
@@ -13,19 +11,19 @@ import { ProblemNote } from '../../ui/problem.tsx';
 import { Countdown } from './countdown.tsx';
 import { Pay } from './pay.tsx';
 import { Seats } from './seats.tsx';
-
-const FIRST_POLL_MS = 1500;
-const LAST_POLL_MS = 8000;
+import { usePending } from './use-pending.ts';
 
 interface Props {
   reservation: Reservation;
   pending: Payment | undefined;
+  hasFailed: boolean;
   deadline: Deadline;
   reload: () => Promise<void>;
 }
 
-export function Held({ reservation, pending, deadline, reload }: Props) {
+export function Held({ reservation, pending, hasFailed, deadline, reload }: Props) {
   const { id, show_id, seats } = reservation;
+  const action = usePending(pending?.id, reload);
   const giveBack = useSubmit(async () => {
     await call('post', '/v1/reservations/{id}/cancel', { path: { id }, body: {} });
     await reload();
@@ -38,11 +36,23 @@ export function Held({ reservation, pending, deadline, reload }: Props) {
       {!pending && <Countdown deadline={deadline} onEnd={reload} />}
       {isOther && <p class="notice">{text.otherSeats(suggested, names)}</p>}
       <Seats reservation={reservation} />
-      {pending ? (
-        <Pending payment={pending} reload={reload} />
+      {action && (
+        <section class="notice pending" role="status">
+          <h2>{text.actionTitle}</h2>
+          <p>{text.action}</p>
+          <a class="button" href={action.url}>
+            {text.continuePayment}
+          </a>
+        </section>
+      )}
+      {pending && !action ? (
+        <section class="notice pending" role="status">
+          <h2>{text.pendingTitle}</h2>
+          <p>{text.pending}</p>
+        </section>
       ) : (
         <>
-          <Pay reservation={reservation} onPaid={reload} />
+          <Pay reservation={reservation} hasFailed={hasFailed} onPaid={reload} />
           <p class="actions">
             <a class="button" href={`/shows/${show_id}?change=${id}`}>
               {text.changeSeats}
@@ -55,26 +65,5 @@ export function Held({ reservation, pending, deadline, reload }: Props) {
         </>
       )}
     </>
-  );
-}
-
-/** Polls a pending payment with growing intervals. */
-function Pending({ payment, reload }: { payment: Payment; reload: () => Promise<void> }) {
-  useEffect(() => {
-    let wait = FIRST_POLL_MS;
-    let timer = setTimeout(poll, wait);
-    async function poll() {
-      const now = await call('get', '/v1/payments/{id}', { path: { id: payment.id } }).catch(() => payment);
-      if (now.status !== 'pending') return void reload();
-      wait = Math.min(wait * 1.4, LAST_POLL_MS);
-      timer = setTimeout(poll, wait);
-    }
-    return () => clearTimeout(timer);
-  }, [payment.id]);
-  return (
-    <section class="notice pending" role="status">
-      <h2>{text.pendingTitle}</h2>
-      <p>{text.pending}</p>
-    </section>
   );
 }

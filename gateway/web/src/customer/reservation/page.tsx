@@ -44,10 +44,10 @@ if (token) {
 const cameAsGuest = !!visitor.value?.guest;
 
 async function load() {
-  const { reservation, askedAt, pending } = await loadReservation(id);
+  const { reservation, askedAt, ...rest } = await loadReservation(id);
   // The list of bookings shows it also while the API's list does not contain it yet.
   store('sessionStorage', 'reservation', id);
-  return { reservation, pending, deadline: deadline(reservation.expires_in_seconds, askedAt) };
+  return { ...rest, reservation, deadline: deadline(reservation.expires_in_seconds, askedAt) };
 }
 
 function ReservationPage() {
@@ -95,7 +95,7 @@ function ReservationPage() {
         </p>
       </header>
       {data && status === 'reserved' ? (
-        <Held reservation={reservation} pending={pending} deadline={data.deadline} reload={reload} />
+        <Held {...data} reload={reload} />
       ) : status === 'paid' ? (
         <Tickets reservation={reservation} codes={data ? codes : saved!.codes} isOffline={!data} onChange={reload} />
       ) : (

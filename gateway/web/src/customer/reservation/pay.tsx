@@ -8,17 +8,19 @@ import { Button } from '../../ui/button.tsx';
 import { useSubmit } from '../../ui/hooks.ts';
 import { money } from '../../ui/money.ts';
 import { ProblemNote } from '../../ui/problem.tsx';
-import { nextStep, type TestCard, testCards } from './methods.ts';
+import { type TestCard, testCards } from './methods.ts';
 
 interface Props {
   reservation: Reservation;
+  /** The last payment has failed. */
+  hasFailed: boolean;
   onPaid: () => Promise<void>;
 }
 
-export function Pay({ reservation: { id, total }, onPaid }: Props) {
+export function Pay({ reservation: { id, total }, hasFailed, onPaid }: Props) {
   const [token, setToken] = useState<TestCard>('tok_ok');
   const { busy, problem, run } = useSubmit(async () => {
-    const body = { method: 'card', token } as const;
+    const body = { method: 'card', token, return_url: `${location.origin}/reservations/${id}` } as const;
     const payment = await once(`pay.${id}`, body, key =>
       call('post', '/v1/reservations/{id}/payments', { path: { id }, body, key }),
     ).catch(async error => {
@@ -26,9 +28,8 @@ export function Pay({ reservation: { id, total }, onPaid }: Props) {
       await onPaid();
       throw error;
     });
-    const next = nextStep(payment);
-    if (next) location.href = next;
-    await onPaid();
+    if (payment.action) location.href = payment.action.url;
+    else await onPaid();
   });
   return (
     <form class="pay-form" onSubmit={run}>
@@ -42,6 +43,11 @@ export function Pay({ reservation: { id, total }, onPaid }: Props) {
           </label>
         ))}
       </fieldset>
+      {hasFailed && !problem && !busy && (
+        <p class="notice" role="status">
+          {text.paymentFailed}
+        </p>
+      )}
       <ProblemNote problem={problem} />
       <Button type="submit" primary busy={busy}>
         {text.pay(money(total))}

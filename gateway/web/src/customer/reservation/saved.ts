@@ -71,5 +71,6 @@ export async function loadReservation(id: string) {
     reservation.status === 'reserved' && reservation.payments.length
       ? (await call('get', '/v1/reservations/{id}/payments', { path: { id } })).items
       : [];
-  return { reservation, askedAt, pending: payments.find(payment => payment.status === 'pending') };
+  const pending = payments.find(payment => payment.status === 'pending');
+  return { reservation, askedAt, pending, hasFailed: payments.at(-1)?.status === 'failed' };
 }

@@ -4,7 +4,7 @@ import { once } from '../../api/attempt.ts';
 import { call } from '../../api/client.ts';
 import { Problem } from '../../api/problem.ts';
 import type { Reservation } from '../../api/types.ts';
-import { type TestCard, testCards } from '../../customer/reservation/methods.ts';
+import { counterTestCards, type TestCard } from '../../customer/reservation/methods.ts';
 import { booking } from '../../text/booking.ts';
 import { counter as text } from '../../text/counter.ts';
 import { Button } from '../../ui/button.tsx';
@@ -110,7 +110,7 @@ export function Payment({ reservation: { id, total }, onBack, onPaid }: Props) {
         <>
           <label for="card">{booking.card}</label>
           <select id="card" value={token} onChange={event => setToken(event.currentTarget.value as TestCard)}>
-            {testCards.map(card => (
+            {counterTestCards.map(card => (
               <option key={card} value={card}>
                 {booking.testCards[card]}
               </option>
