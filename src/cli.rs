@@ -144,6 +144,15 @@ pub struct Up {
     /// Raise the gateways' rate limits so that they reject no requests; only for measurements
     #[arg(long)]
     pub no_limits: bool,
+    /// Take payments with this Stripe test key instead of the built-in test provider
+    #[arg(long, value_name = "KEY", env = "MARQUEE_STRIPE_KEY", hide_env_values = true)]
+    pub stripe_key: Option<String>,
+    /// The secret with which Stripe signs webhooks; payments also complete without webhooks
+    #[arg(long, value_name = "SECRET", env = "MARQUEE_STRIPE_WEBHOOK_SECRET", hide_env_values = true)]
+    pub stripe_webhook_secret: Option<String>,
+    /// The URL of a server that replaces Stripe's API
+    #[arg(long, value_name = "URL", requires = "stripe_key")]
+    pub stripe_url: Option<String>,
     /// Log format of the services
     #[arg(long, value_enum, default_value_t = Logs::Json)]
     pub logs: Logs,

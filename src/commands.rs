@@ -9,12 +9,14 @@ use std::time::Instant;
 
 use anyhow::Context;
 use common::RegionName;
+use common::config::Secret;
 use marquee::api::Api;
 use marquee::import;
 use marquee::launcher::{self, Control, Options, Platform, Progress, Run};
 use marquee::regions;
 use marquee::services;
 use migrations::Migrated;
+use regional::payments::stripe;
 
 use crate::cli::{
     Command, Ctl, CtlCommand, Database, Databases, GlobalCommand, GlobalService, Import, RaftCommand,
@@ -56,8 +58,23 @@ fn certificates(regions: &[RegionName], out: &Path) -> anyhow::Result<()> {
     Ok(())
 }
 
+fn stripe_config(up: &Up) -> anyhow::Result<stripe::StripeConfig> {
+    let mut config = stripe::StripeConfig::default();
+    let Some(key) = &up.stripe_key else { return Ok(config) };
+    let account = stripe::Account {
+        secret_key: Secret::new(key),
+        webhook_secret: Secret::new(up.stripe_webhook_secret.clone().unwrap_or_default()),
+        cinemas: Vec::new(),
+    };
+    anyhow::ensure!(account.is_for_tests(), "`marquee up` accepts only a test key of Stripe (sk_test_…)");
+    config.accounts.insert("main".into(), account);
+    config.api_url = up.stripe_url.clone().unwrap_or(config.api_url);
+    Ok(config)
+}
+
 async fn run_platform(up: Up) -> anyhow::Result<()> {
     let options = Options {
+        stripe: stripe_config(&up)?,
         regions: up.regions,
         data: up.data,
         port_base: up.port_base,

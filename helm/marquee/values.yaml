@@ -66,12 +66,17 @@ masterKey:
   key: master-key
 
 payments:
-  # URL of the payment provider's API. Required: without a provider, a region can only sell free tickets.
+  # The test provider (`marquee test-provider`). It is not used if `stripeAccounts` has an entry.
   providerUrl: http://payments:8080
   timeoutMs: 2000
   existingSecret: ""
   apiKeyKey: api-key
   webhookSecretKey: webhook-secret
+  # Stripe accounts by name, the same in all regions. Each Secret has the keys `secret-key` and `webhook-secret`.
+  # One account may omit `cinemas`; it receives the payments of all other cinemas.
+  #   main: { existingSecret: stripe-main }
+  #   north: { existingSecret: stripe-north, cinemas: [cin_…] }
+  stripeAccounts: {}
 
 # role global: creates this admin if there is none. With an empty username, no admin is created.
 bootstrapAdmin:

@@ -8,6 +8,8 @@ use common::tls::Certificates;
 use common::webhook_signature::SigningSecret;
 use serde::{Deserialize, Serialize};
 
+use crate::payments::stripe::StripeConfig;
+
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Config {
@@ -62,7 +64,7 @@ impl Replication {
     }
 }
 
-/// The payment provider.
+/// The payment provider: Stripe if it has an account, otherwise the test provider, which the other fields describe.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Payments {
@@ -71,6 +73,7 @@ pub struct Payments {
     pub webhook_secret: Secret,
     /// After this time the outcome of a call is unknown. The reconciler then queries the provider for it.
     pub timeout_ms: u64,
+    pub stripe: StripeConfig,
 }
 
 impl Default for Payments {
@@ -80,6 +83,7 @@ impl Default for Payments {
             api_key: Secret::default(),
             webhook_secret: Secret::default(),
             timeout_ms: 2_000,
+            stripe: StripeConfig::default(),
         }
     }
 }
@@ -122,11 +126,15 @@ impl Checked for Config {
         self.peer_tls.problems(p, &[("replication.listen", &self.replication.listen)]);
         check::url(p, "http_url", &self.http_url);
         check::url(p, "global_grpc_url", &self.global_grpc_url);
-        check::url(p, "payments.provider_url", &self.payments.provider_url);
         check::required(p, "postgres_url", self.postgres_url.reveal());
-        check::required(p, "payments.api_key", self.payments.api_key.reveal());
-        if let Err(why) = SigningSecret::parse(self.payments.webhook_secret.reveal()) {
-            p.push(format!("`payments.webhook_secret` {why}"));
+        if self.payments.stripe.is_enabled() {
+            self.payments.stripe.problems(p);
+        } else {
+            check::url(p, "payments.provider_url", &self.payments.provider_url);
+            check::required(p, "payments.api_key", self.payments.api_key.reveal());
+            if let Err(why) = SigningSecret::parse(self.payments.webhook_secret.reveal()) {
+                p.push(format!("`payments.webhook_secret` {why}"));
+            }
         }
         check::required(p, "issuer", &self.issuer);
         if self.registry_urls.is_empty() {

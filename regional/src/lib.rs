@@ -172,11 +172,7 @@ async fn serve(config: Config, needs: [Dependency; 4], stop: CancellationToken) 
     let global = tls.channel(&config.global_grpc_url, common::tls::names::GLOBAL)?;
     global_feed::spawn(kept, authority.clone(), global.clone(), &config.region, feed, stop.clone());
 
-    let provider = payments::HttpProvider::new(
-        &config.payments.provider_url,
-        config.payments.api_key.clone(),
-        Duration::from_millis(config.payments.timeout_ms),
-    )?;
+    let provider = payments::provider(&config.payments)?;
     let queue = projection::ProjectionQueue::new(config.notices);
     let engine = Engine::start(Deps {
         region: config.region.clone(),
@@ -203,7 +199,7 @@ async fn serve(config: Config, needs: [Dependency; 4], stop: CancellationToken) 
         month_keys,
         global,
         ticket_key,
-        provider: Box::new(provider),
+        provider,
         metrics: metrics::Metrics::new(prometheus::default_registry())?,
     });
     let targets = compare::by_registry(region.clone(), engine.session.clone(), view.clone());

@@ -26,7 +26,7 @@ use common::proto::feed::{
 use common::proto::notices::notices_server::NoticesServer;
 use common::proto::notices::{ConfirmationRequest, Notice};
 use common::tls::Tls;
-use common::{Money, PaymentId, RefundId, SessionId, UserId};
+use common::{Money, RefundId, SessionId, UserId};
 use engine::testing::deps;
 pub use engine::testing::{Database, region, wait_until};
 use engine::{Deps, Engine};
@@ -44,7 +44,7 @@ use crate::Config;
 use crate::app::{App, AppDeps};
 use crate::config::Payments;
 use crate::metrics::Metrics;
-use crate::payments::{Changes, Means, Provider};
+use crate::payments::{Changes, Means, Provider, Target};
 use crate::projection::{ProjectionQueue, ReadModels};
 
 /// The region `eu` of `eu` and `us`.
@@ -223,14 +223,23 @@ impl TestRegion {
         headers: &[(&str, &str)],
         body: Option<Value>,
     ) -> Answer {
+        self.send_text(method, path, headers, body.map(|body| body.to_string())).await
+    }
+
+    /// Like [`Self::send`], with the exact text of the JSON body.
+    pub async fn send_text(
+        &self,
+        method: &str,
+        path: &str,
+        headers: &[(&str, &str)],
+        body: Option<String>,
+    ) -> Answer {
         let mut request = Request::builder().method(method).uri(path);
         for (name, value) in headers {
             request = request.header(*name, *value);
         }
         let request = match body {
-            Some(body) => {
-                request.header("content-type", "application/json").body(Body::from(body.to_string()))
-            }
+            Some(body) => request.header("content-type", "application/json").body(Body::from(body)),
             None => request.body(Body::empty()),
         };
         let response = self.router.clone().oneshot(request.unwrap()).await.unwrap();
@@ -448,23 +457,23 @@ impl Provider for NoProvider {
         Err(ProviderError::Unknown("no provider".into()))
     }
 
-    async fn charge(&self, _: PaymentId, _: Money, _: Means<'_>) -> Result<Charge, ProviderError> {
+    async fn charge(&self, _: Target<'_>, _: Money, _: Means<'_>) -> Result<Charge, ProviderError> {
         Err(ProviderError::Unknown("no provider".into()))
     }
 
-    async fn find(&self, _: PaymentId) -> Result<Option<Charge>, ProviderError> {
+    async fn find(&self, _: Target<'_>) -> Result<Option<Charge>, ProviderError> {
         Err(ProviderError::Unknown("no provider".into()))
     }
 
-    async fn cancel(&self, _: PaymentId, _: Money) -> Result<Charge, ProviderError> {
+    async fn cancel(&self, _: Target<'_>, _: Money) -> Result<Option<Charge>, ProviderError> {
         Err(ProviderError::Unknown("no provider".into()))
     }
 
-    async fn refund(&self, _: RefundId, _: PaymentId, _: Money) -> Result<Refunded, ProviderError> {
+    async fn refund(&self, _: RefundId, _: Target<'_>, _: Money) -> Result<Refunded, ProviderError> {
         Err(ProviderError::Unknown("no provider".into()))
     }
 
-    async fn find_refund(&self, _: RefundId, _: PaymentId) -> Result<Option<Refunded>, ProviderError> {
+    async fn find_refund(&self, _: RefundId, _: Target<'_>) -> Result<Option<Refunded>, ProviderError> {
         Err(ProviderError::Unknown("no provider".into()))
     }
 }

@@ -180,6 +180,7 @@ impl ConfigInputs<'_> {
                 "provider_url": self.ports.url("provider"),
                 "api_key": self.secrets.get("provider-api-key"),
                 "webhook_secret": webhook_secret(self.secrets),
+                "stripe": self.options.stripe,
             },
             "log_format": self.options.log_format,
         });

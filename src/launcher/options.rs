@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use common::RegionName;
 use common::telemetry::LogFormat;
+use regional::payments::stripe::StripeConfig;
 use tokio_util::sync::CancellationToken;
 
 use super::site::Sites;
@@ -31,6 +32,8 @@ pub struct Options {
     pub max_in_flight: Option<u32>,
     /// How many shows a second return to their home region, 0 for none; `None` for the registry's default.
     pub home_per_sec: Option<u32>,
+    /// Replaces the test payment provider if it has an account.
+    pub stripe: StripeConfig,
     /// Print no progress on standard error.
     pub quiet: bool,
     /// Log format of the services.
@@ -57,6 +60,7 @@ impl Default for Options {
             no_limits: false,
             max_in_flight: None,
             home_per_sec: None,
+            stripe: StripeConfig::default(),
             quiet: true,
             log_format: LogFormat::Json,
             sites: Sites::new(),

@@ -36,27 +36,30 @@ async fn errors_state_whether_a_charge_may_have_taken_effect() {
     let status = |charge: Option<Charge>| charge.map(|charge| charge.status);
     let (id, _) = ids();
     assert!(matches!(
-        client.charge(id, euros(10), card("tok_busy")).await,
+        client.charge(id.into(), euros(10), card("tok_busy")).await,
         Err(ProviderError::Busy(pause)) if pause == Duration::from_secs(1)
     ));
-    assert_eq!(status(client.find(id).await.unwrap()), None, "a busy provider charges nothing");
-    assert_eq!(client.charge(id, euros(10), card("tok_busy")).await.unwrap().status, ChargeStatus::Succeeded);
+    assert_eq!(status(client.find(id.into()).await.unwrap()), None, "a busy provider charges nothing");
+    assert_eq!(
+        client.charge(id.into(), euros(10), card("tok_busy")).await.unwrap().status,
+        ChargeStatus::Succeeded
+    );
 
     let (id, _) = ids();
-    let conflict = client.charge(id, euros(10), card("tok_in_progress")).await;
+    let conflict = client.charge(id.into(), euros(10), card("tok_in_progress")).await;
     assert!(matches!(conflict, Err(ProviderError::Unknown(_))), "{conflict:?}");
-    assert_eq!(status(client.find(id).await.unwrap()), Some(ChargeStatus::Succeeded));
+    assert_eq!(status(client.find(id.into()).await.unwrap()), Some(ChargeStatus::Succeeded));
 
     let (id, _) = ids();
     assert_eq!(
-        client.charge(id, euros(10), card("tok_abandoned")).await.unwrap().status,
+        client.charge(id.into(), euros(10), card("tok_abandoned")).await.unwrap().status,
         ChargeStatus::Pending
     );
-    assert_eq!(client.cancel(id, euros(10)).await.unwrap().status, ChargeStatus::Canceled);
-    let refused = client.charge(ids().0, euros(0), card("tok_ok")).await;
+    assert_eq!(client.cancel(id.into(), euros(10)).await.unwrap().unwrap().status, ChargeStatus::Canceled);
+    let refused = client.charge(ids().0.into(), euros(0), card("tok_ok")).await;
     assert!(matches!(refused, Err(ProviderError::Refused(_))), "{refused:?}");
 
-    let denied = self::client(&provider, "another key").find(id).await;
+    let denied = self::client(&provider, "another key").find(id.into()).await;
     assert!(matches!(denied, Err(ProviderError::Denied(_))), "{denied:?}");
     provider.stop.cancel();
 }
@@ -73,11 +76,11 @@ async fn refunds_can_be_late_refused_and_returned() {
         ("tok_refund_refused", closed(), closed()),
     ] {
         let (payment, refund) = ids();
-        client.charge(payment, euros(10), card(token)).await.unwrap();
-        assert_eq!(client.find_refund(refund, payment).await.unwrap(), None);
-        assert_eq!(client.refund(refund, payment, euros(4)).await.unwrap(), first, "{token}");
+        client.charge(payment.into(), euros(10), card(token)).await.unwrap();
+        assert_eq!(client.find_refund(refund, payment.into()).await.unwrap(), None);
+        assert_eq!(client.refund(refund, payment.into(), euros(4)).await.unwrap(), first, "{token}");
         let deadline = std::time::Instant::now() + Duration::from_secs(20);
-        while client.find_refund(refund, payment).await.unwrap() != Some(last.clone()) {
+        while client.find_refund(refund, payment.into()).await.unwrap() != Some(last.clone()) {
             assert!(std::time::Instant::now() < deadline, "{token}: no outcome");
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
@@ -87,7 +90,7 @@ async fn refunds_can_be_late_refused_and_returned() {
         assert_eq!((listed.refunded, listed.currency.as_str()), (refunded, "EUR"), "{token}");
     }
     let (payment, refund) = ids();
-    let unknown = client.refund(refund, payment, euros(1)).await;
+    let unknown = client.refund(refund, payment.into(), euros(1)).await;
     assert!(matches!(unknown, Err(ProviderError::Refused(_))), "{unknown:?}");
     provider.stop.cancel();
 }

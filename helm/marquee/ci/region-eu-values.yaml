@@ -17,6 +17,9 @@ payments:
   providerUrl: https://payments.example/v1
   timeoutMs: 3000
   existingSecret: eu-payments
+  stripeAccounts:
+    main: { existingSecret: stripe-main }
+    north: { existingSecret: stripe-north, cinemas: [cin_06gvh7euohpghdtdfvp91hqd08] }
 gateway:
   replicas: 3
   autoscaling: { enabled: true, maxReplicas: 20 }

@@ -86,9 +86,17 @@ helm.sh/chart: {{ printf "%s-%s" (index . 0).Chart.Name (index . 0).Chart.Versio
 {{ include "marquee.secretEnv" (list "MARQUEE_REDIS_URL" ($values.redis.existingSecret | default (printf "%s-redis" $full)) $values.redis.key) }}
 {{- end }}
 {{- if eq $component "regional" }}
+{{- range $name, $account := $values.payments.stripeAccounts }}
+{{- $prefix := printf "MARQUEE_PAYMENTS__STRIPE__ACCOUNTS__%s__" (upper $name) }}
+{{ include "marquee.secretEnv" (list (print $prefix "SECRET_KEY") $account.existingSecret "secret-key") }}
+{{ include "marquee.secretEnv" (list (print $prefix "WEBHOOK_SECRET") $account.existingSecret "webhook-secret") }}
+- name: {{ $prefix }}CINEMAS
+  value: {{ $account.cinemas | default list | toJson | quote }}
+{{- else }}
 {{- $secret := $values.payments.existingSecret | default (printf "%s-payments" $full) }}
 {{ include "marquee.secretEnv" (list "MARQUEE_PAYMENTS__API_KEY" $secret $values.payments.apiKeyKey) }}
 {{ include "marquee.secretEnv" (list "MARQUEE_PAYMENTS__WEBHOOK_SECRET" $secret $values.payments.webhookSecretKey) }}
+{{- end }}
 # Each process must register with its own address: opening a session ends the earlier session with the same address.
 - name: POD_ORDINAL
   valueFrom:

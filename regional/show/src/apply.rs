@@ -153,6 +153,10 @@ impl Show {
                 self.pays(slot, started);
                 Ok(())
             }
+            Event::PaymentPrepared { payment, reference } => {
+                self.payment(*payment)?.write(|details| details.reference = Some(reference.as_str().into()));
+                Ok(())
+            }
             Event::PaymentPending { payment } => {
                 self.payment(*payment)?.first = Some(First::Pending);
                 Ok(())

@@ -156,6 +156,15 @@ pub struct StartPayment {
 /// The outcome of a payment, as far as it is known.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
+    /// The provider has created its record of the payment under this reference, and has moved no money.
+    Prepared {
+        reference: String,
+    },
+    /// The provider cannot charge without a reference, and the sender saw none. The payment fails, unless a reference
+    /// was committed in the meantime.
+    NotPrepared {
+        reason: String,
+    },
     Completed,
     Pending,
     /// No money was charged, and none will be.

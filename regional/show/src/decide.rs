@@ -573,6 +573,12 @@ fn settle_payment(
         (Outcome::Completed, PaymentStatus::Pending | PaymentStatus::Failed) => {
             Ok(vec![Event::PaymentUnclaimed { payment: id, refund }])
         }
+        (Outcome::Prepared { reference }, PaymentStatus::Pending) if payment.reference().is_none() => {
+            Ok(vec![Event::PaymentPrepared { payment: id, reference: reference.clone() }])
+        }
+        (Outcome::NotPrepared { reason }, PaymentStatus::Pending) if payment.reference().is_none() => {
+            Ok(vec![Event::PaymentFailed { payment: id, reason: reason.clone(), declined: false }])
+        }
         (Outcome::Pending, PaymentStatus::Pending) if payment.first.is_none() => {
             Ok(vec![Event::PaymentPending { payment: id }])
         }

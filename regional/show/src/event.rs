@@ -156,6 +156,12 @@ written_and_read! {
             #[serde(default, skip_serializing_if = "Option::is_none")]
             token: Option<String>,
         },
+        /// The provider knows the payment under this reference. Providers that choose their own ids charge only after
+        /// this event is committed.
+        PaymentPrepared {
+            payment: PaymentId,
+            reference: String,
+        },
         /// The provider accepted the payment, and will report its outcome later.
         PaymentPending {
             payment: PaymentId,
@@ -310,6 +316,7 @@ impl Event {
             Self::Led { .. }
             | Self::Lapsed { .. }
             | Self::Extended { .. }
+            | Self::PaymentPrepared { .. }
             | Self::PaymentPending { .. }
             | Self::PaymentCompleted { .. }
             | Self::PaymentFailed { .. }

@@ -59,6 +59,7 @@ struct Charge {
     reservation: ReservationId,
     amount: i64,
     money: Money,
+    is_prepared: bool,
     /// The payment paid for nothing. All of it must be refunded or owed.
     unclaimed: bool,
     /// The sum of the refunds that were started and have not failed, and of the manual refunds.
@@ -274,6 +275,7 @@ impl Ledger {
                     reservation: *reservation,
                     amount: *amount,
                     money: Money::Open,
+                    is_prepared: false,
                     unclaimed: false,
                     back: 0,
                     owed: 0,
@@ -283,6 +285,12 @@ impl Ledger {
                 }
             }
             Event::PaymentCompleted { payment, tickets } => self.paid(*payment, tickets),
+            Event::PaymentPrepared { payment, .. } => match self.charges.get_mut(payment) {
+                Some(charge) if charge.money == Money::Open && !charge.is_prepared => {
+                    charge.is_prepared = true
+                }
+                _ => self.wrong(Fault::Payment, format!("{payment} is prepared twice, or was not pending")),
+            },
             Event::PaymentFailed { payment, .. } => match self.charges.get_mut(payment) {
                 Some(charge) if charge.money == Money::Open => charge.money = Money::Failed,
                 _ => self.wrong(Fault::Payment, format!("{payment} fails, but was not pending")),

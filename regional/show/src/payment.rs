@@ -69,6 +69,8 @@ pub(super) enum First {
 pub(super) struct Details {
     /// Removed when the outcome is known, because no charge follows.
     pub token: Option<Box<str>>,
+    /// See [`Payment::reference`].
+    pub reference: Option<Box<str>>,
     pub failure: Option<Box<str>>,
     /// The reason of the first failure.
     pub first: Option<Box<str>>,
@@ -141,6 +143,11 @@ impl Payment {
     /// The provider's token for the customer's card or account, until the outcome is known.
     pub fn token(&self) -> Option<&str> {
         self.details.as_ref()?.token.as_deref()
+    }
+
+    /// The provider's name for the payment, if the provider chooses its own ids. It never changes.
+    pub fn reference(&self) -> Option<&str> {
+        self.details.as_ref()?.reference.as_deref()
     }
 
     /// The reason why the payment failed, or why money is owed.

@@ -168,7 +168,7 @@ impl Steps {
             }
             (At::Asking, Ok(None) | Err(_)) => self.go(At::Settling, Call::Find),
             (At::Settling, Ok(None)) => self.go(At::Canceling, Call::Cancel),
-            (At::Canceling, Ok(None)) => Next::Stuck(ProviderError::Unknown("cancel had no result".into())),
+            (At::Canceling, Ok(None)) => Next::Journal(Outcome::NotPrepared { reason: self.canceled.into() }),
             (At::Hinted, Ok(None)) => Next::Nothing,
             (At::Settling | At::Canceling | At::Hinted, Err(error)) => Next::Stuck(error),
         }

@@ -228,6 +228,8 @@ pub const EXPECTED: &[&str] = &[
     "event: Extended",
     "event: SeatsChanged",
     "event: PaymentStarted",
+    "event: PaymentPrepared",
+    "saga: not prepared",
     "event: PaymentPending",
     "event: PaymentCompleted",
     "event: PaymentFailed",

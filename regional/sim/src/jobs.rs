@@ -8,7 +8,8 @@ use jiff::SignedDuration;
 use show::refund_steps::{RefundCall, RefundNext, RefundSteps, Refunded};
 use show::steps::{Call, Next, ProviderError, Steps, goes_back_by_provider, payment_deadline, waiting};
 use show::{
-    Command, CommandRecord, CommandRequest, Event as Happened, Owned, Payment, PaymentStatus, Show, WithId,
+    Command, CommandRecord, CommandRequest, Event as Happened, Method, Outcome, Owned, Payment,
+    PaymentStatus, Show, WithId,
 };
 
 use crate::event::{
@@ -21,6 +22,11 @@ use crate::world::World;
 /// The request that started a younger payment or refund is still working on it.
 const LATE: SignedDuration = SignedDuration::from_secs(10);
 
+/// Online payments go to a provider that chooses its own ids, and that no call reaches without the reference.
+fn lacks_reference(payment: &Payment) -> bool {
+    payment.method == Method::Online && payment.reference().is_none()
+}
+
 pub enum Job {
     /// A payment whose outcome is not known yet.
     Pay {
@@ -28,6 +34,7 @@ pub enum Job {
         amount: i64,
         token: String,
         steps: Steps,
+        lacks_reference: bool,
     },
     /// The provider's result is being journaled.
     Journal {
@@ -56,7 +63,9 @@ impl World {
         let (mut payments, mut refunds) = (Vec::new(), Vec::new());
         for event in groups.iter().flat_map(|group| &group.events) {
             match event {
-                Happened::PaymentStarted { payment, .. } => payments.push(*payment),
+                Happened::PaymentStarted { payment, .. } | Happened::PaymentPrepared { payment, .. } => {
+                    payments.push(*payment)
+                }
                 Happened::RefundStarted { refund, .. } | Happened::PaymentUnclaimed { refund, .. } => {
                     refunds.push(*refund);
                 }
@@ -71,6 +80,13 @@ impl World {
                 .committed_show(who.at, show)
                 .and_then(|s| s.payments.get(&payment).map(WithId::to_owned));
             if let Some(payment) = found.filter(|payment| payment.is_open()) {
+                if lacks_reference(&payment) {
+                    let outcome = Outcome::Prepared { reference: format!("ref-{}", payment.id) };
+                    let refund = RefundId::new(payment.id.show(), wall(self.now, 0), 0);
+                    let command = Command::SettlePayment { payment: payment.id, outcome, chance: 0, refund };
+                    self.tell(who, payment.id.show(), command, Asker::Nobody);
+                    continue;
+                }
                 if self.chance.chance(20) {
                     // A webhook about a payment that the provider has not received yet.
                     self.webhook(who, payment.id);
@@ -96,15 +112,24 @@ impl World {
         }
         let job = self.id();
         if let Some(process) = self.alive(who) {
-            process.jobs.insert(job, Job::Pay { payment: id, amount, token, steps });
+            process.jobs.insert(
+                job,
+                Job::Pay { payment: id, amount, token, steps, lacks_reference: lacks_reference(payment) },
+            );
         }
         self.call_provider(who, job, call);
     }
 
     fn call_provider(&mut self, who: ProcessRun, job: u64, call: Call) {
-        let Some(Job::Pay { payment, amount, token, .. }) = self.processes[&who.at].jobs.get(&job) else {
+        let Some(Job::Pay { payment, amount, token, lacks_reference, .. }) =
+            self.processes[&who.at].jobs.get(&job)
+        else {
             return;
         };
+        if *lacks_reference {
+            self.counts.add("saga: not prepared");
+            return self.provided(who, job, &Ok(ProviderRecord::Charge(None)));
+        }
         let (payment, amount) = (*payment, *amount);
         let ask = match call {
             Call::Charge => ProviderCall::Charge { payment, amount, token: token.clone() },

@@ -22,7 +22,7 @@ use super::action::{self, PaymentAction};
 use super::saga::{self, Progress, SettlementError};
 use super::view::{PaymentView, RefundView};
 use super::webhook;
-use super::{owed, refund_list};
+use super::{HOSTED_PAGE, owed, refund_list};
 use crate::app::{App, db_failed};
 use crate::commands::{
     CallerContext, CommandOutcome, DryRun, ErrorResponse, RequestOrigin, mark_replayed, send_command,
@@ -35,6 +35,7 @@ use crate::reservations::{access, list, load_authorized};
 pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/reservations/{id}/payments", Permission::OwnerOr("payment", "cash")),
     ("GET", "/v1/reservations/{id}/payments", Permission::OwnerOr("payment", "read")),
+    ("GET", "/v1/reservations/{id}/payment-options", Permission::OwnerOr("reservation", "read")),
     ("GET", "/v1/payments", Permission::SignedIn),
     ("GET", "/v1/payments/{id}", Permission::OwnerOr("payment", "read")),
     ("GET", "/v1/payments/{id}/refunds", Permission::OwnerOr("payment", "read")),
@@ -49,6 +50,7 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
 pub fn routes() -> OpenApiRouter<App> {
     OpenApiRouter::new()
         .routes(routes!(pay, of_reservation))
+        .routes(routes!(options))
         .routes(routes!(own))
         .routes(routes!(read))
         .routes(routes!(action::refresh))
@@ -63,9 +65,10 @@ pub fn routes() -> OpenApiRouter<App> {
 struct NewPayment {
     method: Method,
     /// The payment provider's token for the card or account. Absent for cash, and not needed if the total is zero.
+    /// With Stripe, it is the id of a PaymentMethod. `hosted_page` lets the customer pay on the provider's page.
     #[schema(max_length = 255, example = "tok_ok")]
     token: Option<String>,
-    /// Where the customer returns after the payment's `action`: an `http` or `https` URL.
+    /// Where the customer returns after the payment's `action`: an `http` or `https` URL. Required with Stripe.
     #[schema(max_length = 2000, example = "https://tickets.example/return")]
     #[serde(skip_serializing_if = "Option::is_none")]
     return_url: Option<String>,
@@ -102,6 +105,14 @@ async fn pay(
     Json(body): Json<NewPayment>,
 ) -> Result<Response, ErrorResponse> {
     check(&body)?;
+    let may_redirect = |token: &str| token == HOSTED_PAGE || app.provider.as_stripe().is_some();
+    if body.return_url.is_none() && body.token.as_deref().is_some_and(may_redirect) {
+        return Err(Problem::invalid(
+            "return_url",
+            "is required, because the provider may redirect the customer",
+        )
+        .into());
+    }
     load_authorized(&app, &authorized, id).await?;
     // Cash requires a role; owning the reservation is not enough, because the money goes into the cinema's cash
     // drawer.
@@ -211,6 +222,35 @@ fn answer(
         }
     };
     if repeated { mark_replayed(response) } else { response }
+}
+
+#[derive(Serialize, ToSchema)]
+struct PaymentOptions {
+    provider: ProviderName,
+}
+
+/// The payment provider, which determines the valid tokens.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+enum ProviderName {
+    Test,
+    Stripe,
+}
+
+/// Read how a reservation can be paid
+#[utoipa::path(
+    get, path = "/v1/reservations/{id}/payment-options", tag = "payments", operation_id = "get_payment_options",
+    params(("id" = ReservationId, Path)),
+    responses((status = 200, description = "The options", body = PaymentOptions))
+)]
+async fn options(
+    State(app): State<App>,
+    authorized: Authorized,
+    Path(id): Path<ReservationId>,
+) -> Result<Response, Problem> {
+    let (host, _) = load_authorized(&app, &authorized, id).await?;
+    let provider = app.provider.as_stripe().map_or(ProviderName::Test, |_| ProviderName::Stripe);
+    Ok(with_show_headers(&host, Json(PaymentOptions { provider })))
 }
 
 /// List a reservation's payments

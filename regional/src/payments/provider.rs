@@ -1,10 +1,10 @@
-//! The interface to the payment provider, and the client of the built-in test provider. A real provider is another
+//! The interface to the payment provider, and the client of the built-in test provider. [`super::stripe`] is the other
 //! implementation of [`Provider`].
 
 use std::time::Duration;
 
 use common::config::Secret;
-use common::{Currency, Money, PaymentId, RefundId};
+use common::{CinemaId, Currency, Money, PaymentId, RefundId};
 use jiff::Timestamp;
 use reqwest::StatusCode;
 use reqwest::header::{HeaderMap, RETRY_AFTER};
@@ -12,11 +12,16 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use show::refund_steps::Refunded;
 use show::steps::{Charge, ChargeStatus, ProviderError};
+use show::{Owned, Payment};
+
+use super::stripe::Stripe;
 
 /// A charge in the provider's list of changes.
 #[derive(Clone, Debug, Deserialize)]
 pub struct ListedCharge {
     pub id: String,
+    /// See [`Target::reference`].
+    pub reference: Option<String>,
     pub status: ChargeStatus,
     /// In minor units, like `refunded`, the part of it that was refunded.
     pub amount: i64,
@@ -33,6 +38,38 @@ pub struct Changes {
     pub next: Option<String>,
 }
 
+/// The token of a payment for which the customer enters the card on a page of the provider.
+pub const HOSTED_PAGE: &str = "hosted_page";
+
+/// The payment that a call is about.
+#[derive(Clone, Copy)]
+pub struct Target<'a> {
+    pub id: PaymentId,
+    /// The result of [`Stripe::prepare`], once it is committed.
+    pub reference: Option<&'a str>,
+}
+
+impl From<PaymentId> for Target<'_> {
+    fn from(id: PaymentId) -> Self {
+        Self { id, reference: None }
+    }
+}
+
+impl<'a> From<&'a Owned<Payment>> for Target<'a> {
+    fn from(payment: &'a Owned<Payment>) -> Self {
+        Self { id: payment.id, reference: payment.reference() }
+    }
+}
+
+/// What a payment is for.
+pub struct Sale {
+    pub payment: PaymentId,
+    pub amount: Money,
+    pub cinema: CinemaId,
+    /// The film's title, for the provider's page.
+    pub title: String,
+}
+
 /// How the customer pays.
 #[derive(Clone, Copy)]
 pub struct Means<'a> {
@@ -43,26 +80,35 @@ pub struct Means<'a> {
 
 #[tonic::async_trait]
 pub trait Provider: Send + Sync {
+    /// Stripe, if it is the provider. It needs [`Stripe::prepare`] before a charge, and has its own webhooks.
+    fn as_stripe(&self) -> Option<&Stripe> {
+        None
+    }
     /// Charges an amount under the payment's id. Repeating the call with the same id returns the outcome of the first
     /// call.
-    async fn charge(&self, id: PaymentId, amount: Money, means: Means<'_>) -> Result<Charge, ProviderError>;
+    async fn charge(
+        &self,
+        payment: Target<'_>,
+        amount: Money,
+        means: Means<'_>,
+    ) -> Result<Charge, ProviderError>;
     /// Returns the charge with this id, or `None` if the provider does not know it.
-    async fn find(&self, id: PaymentId) -> Result<Option<Charge>, ProviderError>;
+    async fn find(&self, payment: Target<'_>) -> Result<Option<Charge>, ProviderError>;
     /// Cancels the charge with this id, unless it was captured already. An unknown id is created as canceled, so that
-    /// a late call cannot charge it.
-    async fn cancel(&self, id: PaymentId, amount: Money) -> Result<Charge, ProviderError>;
+    /// a late call cannot charge it. `None`: the provider needs a reference, and the payment has none.
+    async fn cancel(&self, payment: Target<'_>, amount: Money) -> Result<Option<Charge>, ProviderError>;
     /// Refunds money under the refund's id. The provider may forget the id after a day, and would then refund twice:
     /// look the refund up before repeating the call.
     async fn refund(
         &self,
         id: RefundId,
-        payment: PaymentId,
+        payment: Target<'_>,
         amount: Money,
     ) -> Result<Refunded, ProviderError>;
     /// Returns the refund with this id, or `None` if the provider does not know it.
-    async fn find_refund(&self, id: RefundId, payment: PaymentId) -> Result<Option<Refunded>, ProviderError>;
-    /// Lists the charges that changed at `since` or later, oldest change first. `after` is the `next` of the previous
-    /// page.
+    async fn find_refund(&self, id: RefundId, payment: Target<'_>)
+    -> Result<Option<Refunded>, ProviderError>;
+    /// Lists the charges that changed at `since` or later. `after` is the `next` of the previous page.
     async fn changed(&self, since: Timestamp, after: Option<String>) -> Result<Changes, ProviderError>;
 }
 
@@ -116,11 +162,11 @@ impl From<RefundRecord> for Refunded {
 }
 
 /// The pause before a call is repeated if a busy provider names none.
-const BUSY_PAUSE: Duration = Duration::from_millis(500);
+pub(super) const BUSY_PAUSE: Duration = Duration::from_millis(500);
 
 /// What an error status of a provider says about the call. `None` for a success, and for 404, whose meaning depends on
 /// the call.
-fn error_of(status: StatusCode, headers: &HeaderMap) -> Option<ProviderError> {
+pub(super) fn error_of(status: StatusCode, headers: &HeaderMap) -> Option<ProviderError> {
     let text = format!("HTTP {status}");
     match status {
         StatusCode::NOT_FOUND => None,
@@ -160,42 +206,63 @@ impl HttpProvider {
     }
 }
 
+/// The id of a payment at the test provider. A region that lacks the settings of Stripe must not settle its payments.
+fn own_id(payment: Target<'_>) -> Result<PaymentId, ProviderError> {
+    match payment.reference {
+        None => Ok(payment.id),
+        Some(_) => Err(ProviderError::Denied("the payment belongs to another provider".into())),
+    }
+}
+
 fn missing(what: &str) -> ProviderError {
     ProviderError::Refused(format!("the provider has no {what}"))
 }
 
 #[tonic::async_trait]
 impl Provider for HttpProvider {
-    async fn charge(&self, id: PaymentId, amount: Money, means: Means<'_>) -> Result<Charge, ProviderError> {
+    async fn charge(
+        &self,
+        payment: Target<'_>,
+        amount: Money,
+        means: Means<'_>,
+    ) -> Result<Charge, ProviderError> {
         let Means { token, return_url } = means;
-        let body = NewCharge { id, amount: amount.amount, currency: amount.currency, token, return_url };
+        let body = NewCharge {
+            id: own_id(payment)?,
+            amount: amount.amount,
+            currency: amount.currency,
+            token,
+            return_url,
+        };
         let request = self.client.post(format!("{}/v1/charges", self.url)).json(&body);
         self.call(request).await?.ok_or_else(|| missing("charges"))
     }
 
-    async fn find(&self, id: PaymentId) -> Result<Option<Charge>, ProviderError> {
+    async fn find(&self, payment: Target<'_>) -> Result<Option<Charge>, ProviderError> {
+        let id = own_id(payment)?;
         self.call(self.client.get(format!("{}/v1/charges/{id}", self.url))).await
     }
 
-    async fn cancel(&self, id: PaymentId, amount: Money) -> Result<Charge, ProviderError> {
+    async fn cancel(&self, payment: Target<'_>, amount: Money) -> Result<Option<Charge>, ProviderError> {
+        let id = own_id(payment)?;
         let body = serde_json::json!({ "amount": amount.amount, "currency": amount.currency });
         let request = self.client.post(format!("{}/v1/charges/{id}/cancel", self.url)).json(&body);
-        self.call(request).await?.ok_or_else(|| missing("charges"))
+        self.call(request).await?.ok_or_else(|| missing("charges")).map(Some)
     }
 
     async fn refund(
         &self,
         id: RefundId,
-        payment: PaymentId,
+        payment: Target<'_>,
         amount: Money,
     ) -> Result<Refunded, ProviderError> {
-        let body = NewRefund { id, charge: payment, amount: amount.amount };
+        let body = NewRefund { id, charge: own_id(payment)?, amount: amount.amount };
         let request = self.client.post(format!("{}/v1/refunds", self.url)).json(&body);
         let record: Option<RefundRecord> = self.call(request).await?;
         record.map(Refunded::from).ok_or_else(|| missing("such charge"))
     }
 
-    async fn find_refund(&self, id: RefundId, _: PaymentId) -> Result<Option<Refunded>, ProviderError> {
+    async fn find_refund(&self, id: RefundId, _: Target<'_>) -> Result<Option<Refunded>, ProviderError> {
         let record: Option<RefundRecord> =
             self.call(self.client.get(format!("{}/v1/refunds/{id}", self.url))).await?;
         Ok(record.map(Refunded::from))

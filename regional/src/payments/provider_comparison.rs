@@ -16,7 +16,7 @@ use show::{Payment, PaymentStatus, Show, WithId};
 use tokio_util::sync::CancellationToken;
 
 use super::owed;
-use super::provider::ListedCharge;
+use super::provider::{ListedCharge, Target};
 use super::saga::{self, SettlementError};
 use crate::app::App;
 
@@ -196,12 +196,13 @@ impl ProviderComparison {
                 found.stray += 1;
                 let amount = listed.amount.saturating_sub(listed.refunded);
                 tracing::error!(payment = %id, amount, "the provider has a payment that no journal contains; refunding it");
-                saga::refund_unknown_payment(&self.app, id, amount).await
+                let target = Target { id, reference: listed.reference.as_deref() };
+                saga::refund_unknown_payment(&self.app, target, amount).await
             }
             (Verdict::Differs, Some(payment)) => {
                 host.prove_current().await?;
                 // A bank can return refunded money days later.
-                if saga::recheck_refunds(&self.app, &host, id).await? {
+                if saga::recheck_refunds(&self.app, &host, (&payment).into()).await? {
                     return Ok(());
                 }
                 found.differing += 1;

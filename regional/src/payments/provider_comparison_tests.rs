@@ -12,8 +12,8 @@ use show::steps::{Charge, ProviderError};
 use show::{Command, CommandRequest, Event, Method, Outcome, StartPayment};
 
 use super::*;
-use crate::payments::Means;
 use crate::payments::{Changes, Provider};
+use crate::payments::{Means, Target};
 use crate::testing::process_by;
 
 #[derive(Clone, Default)]
@@ -28,7 +28,15 @@ impl Books {
     fn has(&self, id: PaymentId, amount: i64, refunded: i64) {
         let (status, changed_at) = (ChargeStatus::Succeeded, Timestamp::now());
         let currency = "EUR".parse().unwrap();
-        let listed = ListedCharge { id: id.to_string(), status, amount, refunded, currency, changed_at };
+        let listed = ListedCharge {
+            reference: None,
+            id: id.to_string(),
+            status,
+            amount,
+            refunded,
+            currency,
+            changed_at,
+        };
         self.0.lock().unwrap().insert(id, listed);
     }
 
@@ -39,11 +47,11 @@ impl Books {
 
 #[tonic::async_trait]
 impl Provider for Books {
-    async fn charge(&self, _: PaymentId, _: Money, _: Means<'_>) -> Result<Charge, ProviderError> {
+    async fn charge(&self, _: Target<'_>, _: Money, _: Means<'_>) -> Result<Charge, ProviderError> {
         panic!("the comparison must not charge")
     }
 
-    async fn find(&self, id: PaymentId) -> Result<Option<Charge>, ProviderError> {
+    async fn find(&self, Target { id, .. }: Target<'_>) -> Result<Option<Charge>, ProviderError> {
         let books = self.0.lock().unwrap();
         let charge = |listed: &ListedCharge| Charge {
             id: listed.id.clone(),
@@ -54,11 +62,16 @@ impl Provider for Books {
         Ok(books.get(&id).map(charge))
     }
 
-    async fn cancel(&self, _: PaymentId, _: Money) -> Result<Charge, ProviderError> {
+    async fn cancel(&self, _: Target<'_>, _: Money) -> Result<Option<Charge>, ProviderError> {
         panic!("the comparison must not cancel")
     }
 
-    async fn refund(&self, _: RefundId, id: PaymentId, amount: Money) -> Result<Refunded, ProviderError> {
+    async fn refund(
+        &self,
+        _: RefundId,
+        Target { id, .. }: Target<'_>,
+        amount: Money,
+    ) -> Result<Refunded, ProviderError> {
         if self.1.load(Ordering::Relaxed) {
             return Err(ProviderError::Unknown("no answer".into()));
         }
@@ -66,7 +79,7 @@ impl Provider for Books {
         Ok(Refunded::Done)
     }
 
-    async fn find_refund(&self, _: RefundId, _: PaymentId) -> Result<Option<Refunded>, ProviderError> {
+    async fn find_refund(&self, _: RefundId, _: Target<'_>) -> Result<Option<Refunded>, ProviderError> {
         Ok(None)
     }
 
@@ -189,6 +202,7 @@ async fn an_unknown_charge_is_refunded_once_under_one_key_despite_retries() {
 #[test]
 fn a_pending_refund_is_not_a_difference() {
     let listed = |status, amount, refunded| ListedCharge {
+        reference: None,
         id: String::new(),
         status,
         amount,

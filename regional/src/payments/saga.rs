@@ -8,7 +8,8 @@ use show::refund_steps::{RefundCall, RefundNext, RefundSteps, Refunded};
 use show::steps::{Call, Next, ProviderError, Steps, goes_back_by_provider};
 use show::{Command, CommandRequest, Event, Outcome, Owned, Payment, RefundStatus, WithId};
 
-use super::{Means, owed};
+use super::provider::Sale;
+use super::{Means, Target, owed};
 use crate::app::App;
 
 /// Why a payment or refund cannot be completed now. The reconciler tries again.
@@ -37,7 +38,35 @@ pub async fn charge(
     payment: &Owned<Payment>,
     return_url: Option<&str>,
 ) -> Result<Progress, SettlementError> {
-    run_steps(app, host, payment, return_url, Steps::charge()).await
+    let Some(stripe) = app.provider.as_stripe() else {
+        return run_steps(app, host, payment, return_url, Steps::charge()).await;
+    };
+    let sale = host.read(|show| Sale {
+        payment: payment.id,
+        amount: show.plan.money(payment.amount),
+        cinema: show.plan.facts.cinema,
+        title: show.plan.facts.title.clone(),
+    });
+    let means = Means { token: payment.token().unwrap_or_default(), return_url };
+    let outcome = match stripe.prepare(&sale, means).await {
+        Ok(reference) => Outcome::Prepared { reference },
+        Err(error) => {
+            tracing::warn!(payment = %payment.id, %error, "cannot prepare a payment");
+            let reason = match error {
+                ProviderError::Refused(reason) => reason,
+                _ => "provider_unavailable".into(),
+            };
+            Outcome::NotPrepared { reason }
+        }
+    };
+    let host = journal(app, payment.id, outcome).await?;
+    // The reconciler or another request may have ended the payment before its reference was committed.
+    match host.read(|show| show.payments.get(&payment.id).map(WithId::to_owned)) {
+        Some(prepared) if prepared.is_open() => {
+            run_steps(app, &host, &prepared, return_url, Steps::charge()).await
+        }
+        _ => Ok(Progress { host, action_url: None }),
+    }
 }
 
 /// Settles a payment that has no outcome yet. If the provider knows the payment, its state there is the outcome.
@@ -90,10 +119,10 @@ async fn run_steps(
     loop {
         let heard = match call {
             Call::Charge => {
-                app.provider.charge(payment.id, amount, Means { token, return_url }).await.map(Some)
+                app.provider.charge(payment.into(), amount, Means { token, return_url }).await.map(Some)
             }
-            Call::Find => app.provider.find(payment.id).await,
-            Call::Cancel => app.provider.cancel(payment.id, amount).await.map(Some),
+            Call::Find => app.provider.find(payment.into()).await,
+            Call::Cancel => app.provider.cancel(payment.into(), amount).await,
         };
         if let Err(error) = &heard {
             tracing::warn!(payment = %payment.id, ?call, %error, "a call to the provider failed");
@@ -133,6 +162,7 @@ async fn execute(
 pub async fn journal(app: &App, payment: PaymentId, outcome: Outcome) -> Result<ShowHandle, SettlementError> {
     let show = payment.show();
     let refund = RefundId::new(show, Timestamp::now(), rand::random());
+    let is_result = !matches!(outcome, Outcome::Prepared { .. });
     let command = Command::SettlePayment { payment, outcome, chance: rand::random(), refund };
     let (host, answer) = execute(app, show, command).await?;
     let started = match &answer {
@@ -146,7 +176,9 @@ pub async fn journal(app: &App, payment: PaymentId, outcome: Outcome) -> Result<
     };
     let settled =
         host.read(|show| show.payments.get(&payment).map(|p| (p.status, show.plan.money(p.amount))));
-    if let Some((status, amount)) = settled.filter(|_| matches!(answer, CommandResult::Done { .. })) {
+    if let Some((status, amount)) =
+        settled.filter(|_| is_result && matches!(answer, CommandResult::Done { .. }))
+    {
         app.metrics.payment(status, amount);
     }
     // A webhook may also be about a pending refund of the payment.
@@ -165,9 +197,10 @@ pub async fn journal(app: &App, payment: PaymentId, outcome: Outcome) -> Result<
 /// money is listed as owed.
 pub async fn refund_unknown_payment(
     app: &App,
-    payment: PaymentId,
+    target: Target<'_>,
     amount: i64,
 ) -> Result<(), SettlementError> {
+    let payment = target.id;
     let show = payment.show();
     // The same id for all attempts, so that the provider refunds once.
     let refund = RefundId::within(show, payment.own());
@@ -180,7 +213,7 @@ pub async fn refund_unknown_payment(
         _ => RefundSteps::settle(),
     };
     let amount = money(&host, amount);
-    match run_refund(app, refund, payment, amount, steps).await? {
+    match run_refund(app, refund, target, amount, steps).await? {
         Refunded::Done => app.metrics.refund(true),
         Refunded::Pending => {}
         Refunded::Failed(why) => {
@@ -211,7 +244,7 @@ pub async fn execute_refund(
     }
     let refunded = if goes_back_by_provider(&payment) {
         let steps = if is_repeated { RefundSteps::settle() } else { RefundSteps::send() };
-        run_refund(app, refund.id, payment.id, money(host, refund.amount), steps).await?
+        run_refund(app, refund.id, (&payment).into(), money(host, refund.amount), steps).await?
     } else {
         Refunded::Done
     };
@@ -228,10 +261,10 @@ pub async fn execute_refund(
 pub async fn recheck_refunds(
     app: &App,
     host: &ShowHandle,
-    payment: PaymentId,
+    payment: Target<'_>,
 ) -> Result<bool, SettlementError> {
     let completed: Vec<RefundId> = host.read(|show| {
-        let of = show.refunds.values().filter(|refund| show.payment_of(refund).id == payment);
+        let of = show.refunds.values().filter(|refund| show.payment_of(refund).id == payment.id);
         of.filter(|refund| refund.status == RefundStatus::Completed).map(|refund| refund.id).collect()
     });
     let mut has_failed = false;
@@ -257,7 +290,7 @@ async fn end_refund(app: &App, refund: RefundId, failed: Option<String>) -> Resu
 async fn run_refund(
     app: &App,
     refund: RefundId,
-    payment: PaymentId,
+    payment: Target<'_>,
     amount: Money,
     (mut steps, mut call): (RefundSteps, RefundCall),
 ) -> Result<Refunded, ProviderError> {

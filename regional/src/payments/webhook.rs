@@ -20,8 +20,8 @@ use crate::app::App;
 
 /// Report a change of a payment
 ///
-/// For payment providers. The headers `webhook-id`, `webhook-timestamp` and `webhook-signature` contain a
-/// signature as specified by Standard Webhooks.
+/// For payment providers. `stripe` signs with the header `Stripe-Signature`, and `test` as specified by Standard
+/// Webhooks.
 #[utoipa::path(
     post, path = "/v1/webhooks/payments/{provider}", tag = "payments", operation_id = "receive_payment_webhook",
     params(("provider" = String, Path, example = "test")),
@@ -34,16 +34,23 @@ pub async fn receive(
     headers: HeaderMap,
     body: Bytes,
 ) -> Result<impl IntoResponse, Problem> {
-    if provider != "test" {
-        return Err(Problem::not_found("payment provider"));
-    }
-    let secret = SigningSecret::parse(app.config.payments.webhook_secret.reveal());
-    if !secret.map_err(Problem::internal)?.verify(&headers, &body, Timestamp::now().as_second()) {
+    let now = Timestamp::now().as_second();
+    let (is_signed, id_pointer) = match (&*provider, app.provider.as_stripe()) {
+        ("stripe", Some(stripe)) => {
+            (stripe.has_signed(&headers, &body, now), super::stripe::PAYMENT_IN_EVENT)
+        }
+        ("test", None) => {
+            let secret = SigningSecret::parse(app.config.payments.webhook_secret.reveal());
+            (secret.map_err(Problem::internal)?.verify(&headers, &body, now), "/charge/id")
+        }
+        _ => return Err(Problem::not_found("payment provider")),
+    };
+    if !is_signed {
         return Err(Problem::bad_request("webhook-signature-invalid", "the signature does not hold"));
     }
     let event: serde_json::Value = serde_json::from_slice(&body)
         .map_err(|_| Problem::bad_request("malformed-json", "the body is not JSON"))?;
-    let Some(id) = event["charge"]["id"].as_str().and_then(|id| id.parse::<PaymentId>().ok()) else {
+    let Some(id) = event.pointer(id_pointer).and_then(|id| id.as_str()?.parse::<PaymentId>().ok()) else {
         return Ok(StatusCode::NO_CONTENT);
     };
     match settle(&app, id).await {

@@ -264,7 +264,8 @@ impl Touched {
             | Event::ConfirmationRequested { reservation, .. }
             | Event::Retaken { reservation } => mark(&mut self.reservations, *reservation, false),
             Event::PaymentStarted { payment, .. } => mark(&mut self.payments, *payment, true),
-            Event::PaymentPending { payment }
+            Event::PaymentPrepared { payment, .. }
+            | Event::PaymentPending { payment }
             | Event::PaymentCompleted { payment, .. }
             | Event::PaymentFailed { payment, .. }
             | Event::RefundedManually { payment, .. } => mark(&mut self.payments, *payment, false),

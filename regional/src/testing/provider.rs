@@ -8,7 +8,7 @@ use jiff::Timestamp;
 use show::refund_steps::Refunded;
 use show::steps::{Charge, ChargeStatus, ProviderError};
 
-use crate::payments::{Changes, ListedCharge, Means, Provider};
+use crate::payments::{Changes, ListedCharge, Means, Provider, Target};
 
 /// The provider declines this token, and leaves charges with [`WAITING`] pending. It accepts every other.
 pub const DECLINED: &str = "tok_declined";
@@ -99,7 +99,12 @@ impl Records {
 
 #[tonic::async_trait]
 impl Provider for FakeProvider {
-    async fn charge(&self, id: PaymentId, amount: Money, means: Means<'_>) -> Result<Charge, ProviderError> {
+    async fn charge(
+        &self,
+        Target { id, .. }: Target<'_>,
+        amount: Money,
+        means: Means<'_>,
+    ) -> Result<Charge, ProviderError> {
         let status = match means.token {
             DECLINED => ChargeStatus::Declined,
             WAITING => ChargeStatus::Pending,
@@ -108,23 +113,27 @@ impl Provider for FakeProvider {
         self.records().charge(id, status, amount)
     }
 
-    async fn find(&self, id: PaymentId) -> Result<Option<Charge>, ProviderError> {
+    async fn find(&self, Target { id, .. }: Target<'_>) -> Result<Option<Charge>, ProviderError> {
         self.records().find(id)
     }
 
-    async fn cancel(&self, id: PaymentId, amount: Money) -> Result<Charge, ProviderError> {
+    async fn cancel(
+        &self,
+        Target { id, .. }: Target<'_>,
+        amount: Money,
+    ) -> Result<Option<Charge>, ProviderError> {
         let mut records = self.records();
         if let Some((status @ ChargeStatus::Pending, _)) = records.charges.get_mut(&id) {
             *status = ChargeStatus::Canceled;
         }
-        records.charge(id, ChargeStatus::Canceled, amount)
+        records.charge(id, ChargeStatus::Canceled, amount).map(Some)
     }
 
     /// Refunds again whenever it is called, like a provider that has forgotten the refund's id.
     async fn refund(
         &self,
         id: RefundId,
-        payment: PaymentId,
+        Target { id: payment, .. }: Target<'_>,
         amount: Money,
     ) -> Result<Refunded, ProviderError> {
         let mut records = self.records();
@@ -133,7 +142,7 @@ impl Provider for FakeProvider {
         records.respond(result)
     }
 
-    async fn find_refund(&self, id: RefundId, _: PaymentId) -> Result<Option<Refunded>, ProviderError> {
+    async fn find_refund(&self, id: RefundId, _: Target<'_>) -> Result<Option<Refunded>, ProviderError> {
         let records = self.records();
         let found = records.refunds.iter().rfind(|refund| refund.0 == id);
         records.respond(found.map(|refund| refund.3.clone()))
@@ -147,6 +156,7 @@ impl Provider for FakeProvider {
             amount: amount.amount,
             refunded: records.refunded(|payment| payment == *id),
             currency: amount.currency,
+            reference: None,
             changed_at: Timestamp::now(),
         };
         Ok(Changes { charges: records.charges.iter().map(listed).collect(), next: None })

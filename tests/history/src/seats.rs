@@ -89,7 +89,7 @@ impl ShowState {
                     return Err(("S7", format!("{payment} is started twice")));
                 }
             }
-            Event::PaymentPending { .. } | Event::StrayReturned { .. } => {}
+            Event::PaymentPrepared { .. } | Event::PaymentPending { .. } | Event::StrayReturned { .. } => {}
             Event::PaymentCompleted { payment, .. } => {
                 let paid = self.paid(payment)?;
                 (paid.came, paid.now.status) = (true, "completed".into());

@@ -119,6 +119,17 @@ test('a customer leaves the bank’s page, continues, rejects the payment and pa
   await tickets(page).waitFor();
 });
 
+test('with Stripe, the customer pays on the provider’s page', async () => {
+  const page = await visit(`/shows/${await findShow(10)}`);
+  // The test provider also has a hosted page.
+  await page.route('**/payment-options', route => route.fulfill({ json: { provider: 'stripe' } }));
+  await hold(page, 'D', 4);
+  await page.getByText('You pay on a page of Stripe').waitFor();
+  await payButton(page).click();
+  await page.getByRole('button', { name: 'Confirm' }).click();
+  await tickets(page).waitFor();
+});
+
 for (const days of [-4, 4]) {
   test(`a clock that is wrong by ${days} days does no harm`, async () => {
     // One of the devices believes that the show is over.

@@ -131,6 +131,16 @@ fn scans_in_format_1_still_fold() {
     }
 }
 
+/// A payment at a provider that chooses its own ids.
+const FORMAT_1_PROVIDER: &str = include_str!("format_1_provider.jsonl");
+
+#[test]
+fn a_providers_reference_in_format_1_still_folds() {
+    let show = folded(FORMAT_1_PROVIDER);
+    let payment = show.payments.values().next().unwrap();
+    assert_eq!((payment.status, payment.reference()), (PaymentStatus::Completed, Some("main/pi_1")));
+}
+
 /// The sample must contain every kind of event. A new kind needs a new line in the sample.
 #[test]
 fn the_sample_has_every_kind_of_event() {
@@ -142,6 +152,7 @@ fn the_sample_has_every_kind_of_event() {
         "lapsed",
         "extended",
         "payment_started",
+        "payment_prepared",
         "payment_pending",
         "payment_completed",
         "payment_failed",
@@ -165,7 +176,7 @@ fn the_sample_has_every_kind_of_event() {
         "confirmation_requested",
     ] {
         let written = format!(r#""e":"{kind}""#);
-        let samples = [FORMAT_1, FORMAT_1_GRACE, FORMAT_1_CORRECTIONS, FORMAT_1_OWED];
+        let samples = [FORMAT_1, FORMAT_1_GRACE, FORMAT_1_CORRECTIONS, FORMAT_1_OWED, FORMAT_1_PROVIDER];
         assert!(samples.iter().any(|sample| sample.contains(&written)), "{kind}");
     }
 }

@@ -16,12 +16,13 @@ import { usePending } from './use-pending.ts';
 interface Props {
   reservation: Reservation;
   pending: Payment | undefined;
+  isTest: boolean;
   hasFailed: boolean;
   deadline: Deadline;
   reload: () => Promise<void>;
 }
 
-export function Held({ reservation, pending, hasFailed, deadline, reload }: Props) {
+export function Held({ reservation, pending, isTest, hasFailed, deadline, reload }: Props) {
   const { id, show_id, seats } = reservation;
   const action = usePending(pending?.id, reload);
   const giveBack = useSubmit(async () => {
@@ -52,7 +53,7 @@ export function Held({ reservation, pending, hasFailed, deadline, reload }: Prop
         </section>
       ) : (
         <>
-          <Pay reservation={reservation} hasFailed={hasFailed} onPaid={reload} />
+          <Pay reservation={reservation} isTest={isTest} hasFailed={hasFailed} onPaid={reload} />
           <p class="actions">
             <a class="button" href={`/shows/${show_id}?change=${id}`}>
               {text.changeSeats}

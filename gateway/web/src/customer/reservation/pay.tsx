@@ -12,15 +12,18 @@ import { type TestCard, testCards } from './methods.ts';
 
 interface Props {
   reservation: Reservation;
+  /** The platform uses the built-in test provider. */
+  isTest: boolean;
   /** The last payment has failed. */
   hasFailed: boolean;
   onPaid: () => Promise<void>;
 }
 
-export function Pay({ reservation: { id, total }, hasFailed, onPaid }: Props) {
+export function Pay({ reservation: { id, total }, isTest, hasFailed, onPaid }: Props) {
   const [token, setToken] = useState<TestCard>('tok_ok');
   const { busy, problem, run } = useSubmit(async () => {
-    const body = { method: 'card', token, return_url: `${location.origin}/reservations/${id}` } as const;
+    const means = isTest ? ({ method: 'card', token } as const) : ({ method: 'online', token: 'hosted_page' } as const);
+    const body = { ...means, return_url: `${location.origin}/reservations/${id}` };
     const payment = await once(`pay.${id}`, body, key =>
       call('post', '/v1/reservations/{id}/payments', { path: { id }, body, key }),
     ).catch(async error => {
@@ -33,16 +36,20 @@ export function Pay({ reservation: { id, total }, hasFailed, onPaid }: Props) {
   });
   return (
     <form class="pay-form" onSubmit={run}>
-      <fieldset>
-        <legend>{text.card}</legend>
-        <p class="soft">{text.testProvider}</p>
-        {testCards.map(card => (
-          <label key={card} class="card">
-            <input type="radio" name="card" checked={card === token} onChange={() => setToken(card)} />{' '}
-            {text.testCards[card]}
-          </label>
-        ))}
-      </fieldset>
+      {isTest ? (
+        <fieldset>
+          <legend>{text.card}</legend>
+          <p class="soft">{text.testProvider}</p>
+          {testCards.map(card => (
+            <label key={card} class="card">
+              <input type="radio" name="card" checked={card === token} onChange={() => setToken(card)} />{' '}
+              {text.testCards[card]}
+            </label>
+          ))}
+        </fieldset>
+      ) : (
+        total.amount > 0 && <p class="soft">{text.hostedPage}</p>
+      )}
       {hasFailed && !problem && !busy && (
         <p class="notice" role="status">
           {text.paymentFailed}

@@ -3,6 +3,7 @@
 
 import { call, download } from '../../api/client.ts';
 import type { Reservation } from '../../api/types.ts';
+import { hasTestProvider } from './methods.ts';
 
 /** QR codes as `data:` URLs, by ticket id. */
 export type Codes = Record<string, string>;
@@ -72,5 +73,6 @@ export async function loadReservation(id: string) {
       ? (await call('get', '/v1/reservations/{id}/payments', { path: { id } })).items
       : [];
   const pending = payments.find(payment => payment.status === 'pending');
-  return { reservation, askedAt, pending, hasFailed: payments.at(-1)?.status === 'failed' };
+  const isTest = reservation.status === 'reserved' && (await hasTestProvider(id));
+  return { reservation, askedAt, pending, isTest, hasFailed: payments.at(-1)?.status === 'failed' };
 }

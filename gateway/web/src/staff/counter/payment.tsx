@@ -4,11 +4,11 @@ import { once } from '../../api/attempt.ts';
 import { call } from '../../api/client.ts';
 import { Problem } from '../../api/problem.ts';
 import type { Reservation } from '../../api/types.ts';
-import { counterTestCards, type TestCard } from '../../customer/reservation/methods.ts';
+import { counterTestCards, hasTestProvider, type TestCard } from '../../customer/reservation/methods.ts';
 import { booking } from '../../text/booking.ts';
 import { counter as text } from '../../text/counter.ts';
 import { Button } from '../../ui/button.tsx';
-import { useSubmit } from '../../ui/hooks.ts';
+import { useLoad, useSubmit } from '../../ui/hooks.ts';
 import { money } from '../../ui/money.ts';
 import { likelyAmounts, parseAmount, plainAmount } from '../frame/amounts.ts';
 import { Note } from '../frame/note.tsx';
@@ -26,6 +26,8 @@ export function Payment({ reservation: { id, total }, onBack, onPaid }: Props) {
   const { currency } = total;
   const [method, setMethod] = useState<'cash' | 'card'>('cash');
   const [token, setToken] = useState<TestCard>('tok_ok');
+  // Real cards at the counter would need a terminal.
+  const { data: takesCards = true } = useLoad(() => hasTestProvider(id), [id]);
   const [typed, setTyped] = useState('');
   const received = typed.trim() ? parseAmount(typed, currency) : total.amount;
   const change = (received ?? 0) - total.amount;
@@ -66,12 +68,14 @@ export function Payment({ reservation: { id, total }, onBack, onPaid }: Props) {
       </p>
       <fieldset class="methods">
         <legend class="hidden">{text.method}</legend>
-        {(['cash', 'card'] as const).map(name => (
-          <label key={name}>
-            <input type="radio" name="method" checked={method === name} onChange={() => setMethod(name)} />{' '}
-            {text.methods[name]}
-          </label>
-        ))}
+        {(['cash', 'card'] as const)
+          .filter(name => name === 'cash' || takesCards)
+          .map(name => (
+            <label key={name}>
+              <input type="radio" name="method" checked={method === name} onChange={() => setMethod(name)} />{' '}
+              {text.methods[name]}
+            </label>
+          ))}
       </fieldset>
       {method === 'cash' ? (
         <>

@@ -20,6 +20,7 @@ export const booking: typeof en = {
   total: 'Summe',
   card: 'Mit Karte bezahlen',
   testProvider: 'Diese Installation benutzt den eingebauten Test-Anbieter. Es fließt kein Geld.',
+  hostedPage: 'Sie bezahlen auf einer Seite von Stripe und erhalten danach hier Ihre Tickets.',
   testCards: {
     tok_ok: 'Karte, die funktioniert',
     tok_late: 'Karte, deren Bank spät antwortet',

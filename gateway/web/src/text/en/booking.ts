@@ -21,6 +21,7 @@ export const booking = {
   total: 'Total',
   card: 'Pay by card',
   testProvider: 'This installation uses the built-in test provider. No money is moved.',
+  hostedPage: 'You pay on a page of Stripe, and return here for your tickets.',
   testCards: {
     tok_ok: 'Card that works',
     tok_late: 'Card whose bank answers late',

@@ -67,6 +67,7 @@ pub struct Paying {
     pub amount: i64,
     money: Money,
     told: bool,
+    is_prepared: bool,
     settled_at: Option<Timestamp>,
     /// The money that the provider refused to refund.
     owed: i64,
@@ -281,6 +282,9 @@ impl Slow {
                 Some(p) => {
                     reasons.already = match outcome {
                         Outcome::Completed => !matches!(p.money, Money::Open | Money::Failed),
+                        Outcome::Prepared { .. } | Outcome::NotPrepared { .. } => {
+                            p.money != Money::Open || p.is_prepared
+                        }
                         Outcome::Pending => p.money != Money::Open || p.told,
                         Outcome::Failed { .. } => p.money != Money::Open,
                     }
@@ -998,6 +1002,7 @@ impl Slow {
                     amount,
                     money: Money::Open,
                     told: false,
+                    is_prepared: false,
                     settled_at: None,
                     owed: 0,
                     refunded_manually: 0,
@@ -1236,7 +1241,8 @@ impl Slow {
         };
         match outcome {
             Outcome::Pending => self.payments.get_mut(&id).unwrap().told = true,
-            Outcome::Failed { .. } => {
+            Outcome::Prepared { .. } => self.payments.get_mut(&id).unwrap().is_prepared = true,
+            Outcome::NotPrepared { .. } | Outcome::Failed { .. } => {
                 let paying = self.payments.get_mut(&id).unwrap();
                 paying.money = Money::Failed;
                 paying.told = true;

@@ -175,7 +175,7 @@ fn step() -> impl Strategy<Value = Step> {
         6 => (which(), seats(), staff()).prop_map(|(which, seats, staff)| Step::Change { which, seats, staff }),
         10 => (which(), prop::bool::weighted(0.2), prop::bool::weighted(0.95))
             .prop_map(|(which, cash, token)| Step::Pay { which, cash, token }),
-        12 => (which(), 0..6_u8).prop_map(|(which, outcome)| Step::Settle { which, outcome }),
+        16 => (which(), 0..8_u8).prop_map(|(which, outcome)| Step::Settle { which, outcome }),
         7 => (which(), prop::option::weighted(0.4, seats()), staff())
             .prop_map(|(which, seats, staff)| Step::Cancel { which, seats, staff }),
         4 => (which(), prop::option::of(0..2_500_u16)).prop_map(|(which, amount)| Step::Refund { which, amount }),
@@ -311,6 +311,8 @@ impl Step {
                 let outcome = match outcome {
                     0..=2 => Outcome::Completed,
                     3 => Outcome::Pending,
+                    6 => Outcome::Prepared { reference: format!("pi_{chance}") },
+                    7 => Outcome::NotPrepared { reason: "no".into() },
                     n => Outcome::Failed { reason: "no".into(), declined: *n == 4 },
                 };
                 Command::SettlePayment { payment: payment(*which, stage), outcome, chance, refund }

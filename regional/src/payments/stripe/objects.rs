@@ -1,0 +1,124 @@
+//! The fields of Stripe's objects that the adapter reads. A status that it does not know counts as pending.
+
+use common::PaymentId;
+use serde::Deserialize;
+use show::refund_steps::Refunded;
+use show::steps::{Charge, ChargeStatus};
+
+#[derive(Deserialize)]
+pub struct Created {
+    pub id: String,
+}
+
+#[derive(Deserialize)]
+pub struct List<T> {
+    pub data: Vec<T>,
+    pub has_more: bool,
+}
+
+#[derive(Deserialize)]
+pub struct Metadata {
+    pub marquee_payment: Option<String>,
+    pub marquee_refund: Option<String>,
+}
+
+#[derive(Deserialize)]
+pub struct Intent {
+    status: String,
+    last_payment_error: Option<PaymentError>,
+    next_action: Option<NextAction>,
+}
+
+#[derive(Deserialize)]
+struct PaymentError {
+    code: Option<String>,
+    decline_code: Option<String>,
+}
+
+#[derive(Deserialize)]
+struct NextAction {
+    redirect_to_url: Option<Redirect>,
+}
+
+#[derive(Deserialize)]
+struct Redirect {
+    url: Option<String>,
+}
+
+impl Intent {
+    /// `None` if the PaymentIntent has not been confirmed.
+    pub fn charge(self, id: PaymentId) -> Option<Charge> {
+        let (status, reason) = match (&*self.status, self.last_payment_error) {
+            ("requires_confirmation", _) | ("requires_payment_method", None) => return None,
+            ("requires_payment_method", Some(error)) => {
+                (ChargeStatus::Declined, error.decline_code.or(error.code))
+            }
+            ("succeeded", _) => (ChargeStatus::Succeeded, None),
+            ("canceled", _) => (ChargeStatus::Canceled, None),
+            _ => (ChargeStatus::Pending, None),
+        };
+        let action_url = self.next_action.and_then(|action| action.redirect_to_url?.url);
+        Some(Charge { id: id.to_string(), status, reason, action_url })
+    }
+}
+
+#[derive(Deserialize)]
+pub struct Session {
+    pub status: Option<String>,
+    pub url: Option<String>,
+    pub payment_intent: Option<String>,
+}
+
+#[derive(Deserialize)]
+pub struct Refund {
+    pub id: String,
+    pub amount: i64,
+    pub metadata: Option<Metadata>,
+    status: Option<String>,
+    failure_reason: Option<String>,
+}
+
+impl Refund {
+    pub fn state(&self) -> Refunded {
+        match self.status.as_deref() {
+            Some("succeeded") => Refunded::Done,
+            Some(status @ ("failed" | "canceled")) => {
+                Refunded::Failed(self.failure_reason.as_deref().unwrap_or(status).into())
+            }
+            _ => Refunded::Pending,
+        }
+    }
+}
+
+/// Stripe copies the metadata of a PaymentIntent to its charges.
+#[derive(Deserialize)]
+pub struct StripeCharge {
+    pub id: String,
+    pub status: String,
+    pub amount: i64,
+    pub amount_refunded: i64,
+    pub currency: String,
+    pub created: i64,
+    pub payment_intent: Option<String>,
+    pub metadata: Metadata,
+}
+
+#[derive(Deserialize)]
+pub struct Event {
+    pub id: String,
+    #[serde(rename = "type")]
+    pub kind: String,
+    pub created: i64,
+    pub data: EventData,
+}
+
+#[derive(Deserialize)]
+pub struct EventData {
+    pub object: EventObject,
+}
+
+#[derive(Deserialize)]
+pub struct EventObject {
+    pub charge: Option<String>,
+    pub metadata: Option<Metadata>,
+}

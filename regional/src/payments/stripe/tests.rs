@@ -1,0 +1,313 @@
+//! A region that sells through the adapter, against `localstripe` and Stripe's official client (`test_server.py`).
+//! The tests run when `E2E_PYTHON` names a Python with both; `scripts/test` provides it.
+
+use std::process::Stdio;
+
+use engine::testing::{show_with, wait_until};
+use jiff::SignedDuration;
+use serde_json::{Value, json};
+use show::{Command, CommandRequest, Method, Outcome, StartPayment, WithId};
+use tokio::io::{AsyncBufReadExt, BufReader};
+
+use super::*;
+use crate::payments::{Differences, ProviderComparison, saga};
+use crate::testing::box_office::{BoxOffice, Caller};
+use crate::testing::{Answer, TestRegion};
+
+const VISA: &str = "pm_card_visa";
+const DECLINED: &str = "pm_card_chargeCustomerFail";
+const CONFIRM: &str = "POST payment_intents/ID/confirm";
+const RETURN_URL: &str = "https://shop.example/return";
+
+struct Shop {
+    office: BoxOffice,
+    config: StripeConfig,
+    _server: tokio::process::Child,
+}
+
+impl Shop {
+    async fn open() -> Option<Self> {
+        let Ok(python) = std::env::var("E2E_PYTHON") else {
+            eprintln!("skipped: E2E_PYTHON names no Python with localstripe and stripe");
+            return None;
+        };
+        let mut server = tokio::process::Command::new(python)
+            .args(["-c", include_str!("test_server.py")])
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .kill_on_drop(true)
+            .spawn()
+            .unwrap();
+        let port = BufReader::new(server.stdout.take().unwrap()).lines().next_line().await.unwrap();
+        let config = json!({
+            "api_url": format!("http://127.0.0.1:{}", port.expect("the test server did not start")),
+            "timeout_ms": 60_000,
+            "accounts": {
+                "main": { "secret_key": "sk_test_main", "webhook_secret": "whsec_main" },
+                "north": { "secret_key": "sk_test_north", "cinemas": [show::testing::facts().cinema] },
+            },
+        });
+        let config = serde_json::from_value(config).unwrap();
+        let region = TestRegion::start_with(None, Box::new(Stripe::new(&config).unwrap())).await;
+        let show = show_with(&region.app.engine, |_| {}).await;
+        Some(Self {
+            office: BoxOffice { region, provider: Default::default(), show },
+            config,
+            _server: server,
+        })
+    }
+
+    async fn control(&self, name: &str, body: Value) -> Value {
+        let request = reqwest::Client::new().post(format!("{}/_config/{name}", self.config.api_url));
+        request.json(&body).send().await.unwrap().json().await.unwrap()
+    }
+
+    async fn fail_once(&self, call: &str, status: u16, has_effect: bool) {
+        self.control("fault", json!({ "call": call, "status": status, "has_effect": has_effect })).await;
+    }
+
+    async fn state(&self) -> Value {
+        self.control("state", json!({})).await
+    }
+
+    /// Checks what Stripe has charged and refunded, and that the official client accepts all calls so far.
+    async fn assert_totals(&self, charged: i64, refunded: i64) {
+        let state = self.state().await;
+        assert_eq!(state["violations"], json!([]));
+        assert_eq!(state["totals"], json!([charged, refunded]), "{}", state["calls"]);
+    }
+
+    async fn order(&self, seat: &str) -> Order<'_> {
+        let customer = self.office.sign_in("customer");
+        let id = customer.reserve(seat, &[seat]).await.id().to_owned();
+        Order { customer, id }
+    }
+
+    /// Does what the reconciler does after the payment's deadline.
+    async fn expire(&self, payment: &str) {
+        let app = &self.office.region.app;
+        let host = app.engine.leaders.get(self.office.show).await.unwrap();
+        let payment = host.read(|show| show.payments.get(&payment.parse().unwrap()).map(WithId::to_owned));
+        let later = Timestamp::now() + SignedDuration::from_hours(1);
+        saga::settle(app, &host, &payment.unwrap(), later).await.unwrap();
+    }
+
+    async fn compare(&self) -> Differences {
+        let until = Timestamp::now() + SignedDuration::from_mins(1);
+        ProviderComparison::new(self.office.region.app.clone()).pass(until).await.unwrap()
+    }
+
+    async fn webhook(&self, body: &str, signature: &Value) -> u16 {
+        let headers = [("stripe-signature", signature.as_str().unwrap())];
+        let path = "/v1/webhooks/payments/stripe";
+        self.office.region.send_text("POST", path, &headers, Some(body.into())).await.status.as_u16()
+    }
+
+    async fn refund(&self, payment: &str, key: &str, amount: i64) -> Answer {
+        let body = json!({ "amount": amount, "reason": "noise" });
+        self.office
+            .sign_in("employee")
+            .send("POST", &format!("/v1/payments/{payment}/refunds"), key, body)
+            .await
+    }
+}
+
+struct Order<'a> {
+    customer: Caller<'a>,
+    id: String,
+}
+
+impl Order<'_> {
+    async fn post(&self, what: &str, body: Value) -> Answer {
+        let (path, key) = (format!("/v1/reservations/{}/{what}", self.id), uuid::Uuid::now_v7().to_string());
+        self.customer.send("POST", &path, &key, body).await
+    }
+
+    async fn pay(&self, token: &str) -> Answer {
+        self.post("payments", json!({ "method": "card", "token": token, "return_url": RETURN_URL })).await
+    }
+
+    async fn read(&self, payment: &str) -> Value {
+        self.customer.get(&format!("/v1/payments/{payment}")).await.body
+    }
+
+    async fn refresh(&self, payment: &str) -> Value {
+        self.customer.send("POST", &format!("/v1/payments/{payment}/refresh"), "1", json!({})).await.body
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_card_is_charged_once_whichever_call_fails() {
+    let Some(shop) = Shop::open().await else { return };
+    let order = shop.order("A1").await;
+    let options = order.customer.get(&format!("/v1/reservations/{}/payment-options", order.id)).await;
+    assert_eq!(options.body["provider"], "stripe");
+    assert_eq!(order.customer.pay("1", &order.id, VISA).await.fields(), ["return_url"]);
+    let declined = order.pay(DECLINED).await;
+    assert_eq!((declined.code(), &declined.body["reason"]), ("payment-declined", &json!("card_declined")));
+    shop.fail_once("POST payment_intents", 500, true).await;
+    assert_eq!(order.pay(VISA).await.body["reason"], "provider_unavailable");
+    shop.fail_once(CONFIRM, 500, false).await;
+    shop.fail_once(CONFIRM, 500, false).await;
+    assert_eq!(order.pay(VISA).await.body["reason"], "provider_timeout");
+    shop.assert_totals(0, 0).await;
+
+    for (seat, call, status, has_effect) in [
+        ("A2", "POST payment_intents", 429, false),
+        ("A3", CONFIRM, 429, false),
+        ("A4", CONFIRM, 500, false),
+        ("B1", CONFIRM, 500, true),
+        ("B2", CONFIRM, 409, true),
+        ("B3", CONFIRM, 400, true),
+    ] {
+        shop.fail_once(call, status, has_effect).await;
+        assert_eq!(shop.order(seat).await.pay(VISA).await.body["status"], "completed", "{call} {status}");
+    }
+    shop.assert_totals(6000, 0).await;
+    assert_eq!(shop.compare().await, Differences::default());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_journal_decides_between_a_reference_and_a_cancellation() {
+    let Some(shop) = Shop::open().await else { return };
+    let (order, app, show) = (shop.order("A1").await, &shop.office.region.app, shop.office.show);
+    let start = async |chance| {
+        let (id, reservation) = (PaymentId::new(show, Timestamp::now(), chance), order.id.parse().unwrap());
+        let command = Command::StartPayment(StartPayment {
+            id,
+            reservation,
+            method: Method::Card,
+            token: Some(VISA.into()),
+            chance,
+        });
+        let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
+        let (host, _) = app.engine.leaders.execute(show, request).await.unwrap();
+        (host.read(|show| show.payments.get(&id).map(WithId::to_owned)).unwrap(), host)
+    };
+    // The cancellation is first: the slow request must not charge.
+    let (payment, host) = start(1).await;
+    shop.expire(&payment.id.to_string()).await;
+    saga::charge(app, &host, &payment, Some(RETURN_URL)).await.unwrap();
+    assert_eq!(order.read(&payment.id.to_string()).await["status"], "failed");
+    shop.assert_totals(0, 0).await;
+
+    // The reference is first: a reconciler that has not seen it must not free the seats.
+    let (payment, host) = start(2).await;
+    saga::journal(app, payment.id, Outcome::Prepared { reference: "main/pi_1".into() }).await.unwrap();
+    saga::settle(app, &host, &payment, Timestamp::now()).await.unwrap();
+    assert_eq!(order.read(&payment.id.to_string()).await["status"], "pending");
+    // Neither does a key for which Stripe does not find the payment.
+    assert!(!saga::give_up(app, &host, payment.id).await);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn three_d_secure_ends_by_rejection_deadline_or_signed_webhook() {
+    let Some(shop) = Shop::open().await else { return };
+    let order = shop.order("A1").await;
+    let card = shop.control("card", json!({ "number": "4000002760003184" })).await;
+    let card = card.as_str().unwrap();
+    let authenticate = async |payment: &Answer, success: bool| {
+        shop.control("authenticate", json!({ "url": payment.body["action"]["url"], "success": success }))
+            .await
+    };
+    let rejected = order.pay(card).await;
+    authenticate(&rejected, false).await;
+    assert_eq!(order.refresh(rejected.id()).await["reason"], "payment_intent_authentication_failure");
+    let abandoned = order.pay(card).await;
+    shop.expire(abandoned.id()).await;
+    assert_eq!(order.read(abandoned.id()).await["reason"], "expired");
+    authenticate(&abandoned, true).await;
+    shop.assert_totals(0, 0).await;
+
+    let confirmed = order.pay(card).await;
+    authenticate(&confirmed, true).await;
+    wait_until("the webhook", async || shop.state().await["webhooks"][0].is_object()).await;
+    let sent = shop.state().await["webhooks"][0].clone();
+    let (body, now) = (sent["body"].as_str().unwrap(), Timestamp::now().as_second());
+    let sign = async |body: &str, time: i64, secret: &str| {
+        shop.control("sign", json!({ "body": body, "time": time, "secret": secret })).await
+    };
+    // The account `north` has no secret, which must not make the empty one valid.
+    for (signed, time, secret) in [
+        ("{}", now, "whsec_main"),
+        (body, now - 301, "whsec_main"),
+        (body, now, "whsec_other"),
+        (body, now, ""),
+    ] {
+        assert_eq!(shop.webhook(body, &sign(signed, time, secret).await).await, 400);
+    }
+    assert_eq!(shop.webhook("{}", &sign("{}", now, "whsec_main").await).await, 204);
+    assert_eq!(order.read(confirmed.id()).await["status"], "pending");
+    let rotating = json!(format!("v1=00,{}", sent["signature"].as_str().unwrap()));
+    for signature in [&sent["signature"], &rotating] {
+        assert_eq!(shop.webhook(body, signature).await, 204);
+        assert_eq!(order.read(confirmed.id()).await["status"], "completed");
+    }
+    shop.assert_totals(1000, 0).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_company_sells_on_the_hosted_page_with_its_own_account_and_currency() {
+    let Some(mut shop) = Shop::open().await else { return };
+    let cinema = shop.config.accounts["north"].cinemas[0];
+    shop.office.show = show_with(&shop.office.region.app.engine, |facts| {
+        (facts.cinema, facts.currency) = (cinema, "ISK".parse().unwrap());
+    })
+    .await;
+    let check_out = async |payment: &Answer, card: &str| {
+        shop.control("check_out", json!({ "url": payment.body["action"]["url"], "card": card })).await
+    };
+    let order = shop.order("A1").await;
+    let (replaced, payment) = (order.pay(HOSTED_PAGE).await, order.pay(HOSTED_PAGE).await);
+    check_out(&replaced, VISA).await;
+    check_out(&payment, DECLINED).await;
+    assert_eq!(order.refresh(payment.id()).await["action"]["url"], payment.body["action"]["url"]);
+    shop.assert_totals(0, 0).await;
+
+    // The customer pays just before another attempt would cancel the payment.
+    check_out(&payment, VISA).await;
+    assert_eq!(order.pay(VISA).await.code(), "wrong-state");
+    assert_eq!(order.read(payment.id()).await["status"], "completed");
+    assert_eq!(shop.refund(payment.id(), "1", 300).await.body["status"], "completed");
+    shop.assert_totals(100_000, 30_000).await;
+    assert!(!shop.state().await["calls"].to_string().contains("sk_test_main"));
+    assert_eq!(shop.compare().await, Differences::default());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn refunds_are_sent_once_and_owed_if_they_fail() {
+    let Some(shop) = Shop::open().await else { return };
+    let (order, app) = (shop.order("A1").await, &shop.office.region.app);
+    let paid = order.pay(VISA).await;
+    assert!(!shop.state().await["calls"].to_string().contains("sk_test_north"));
+    shop.control("refunds", json!({ "status": "pending" })).await;
+    shop.fail_once("POST refunds", 500, true).await;
+    let refunds = [shop.refund(paid.id(), "1", 100).await, shop.refund(paid.id(), "2", 200).await];
+    let host = app.engine.leaders.get(shop.office.show).await.unwrap();
+    for status in ["pending", "succeeded"] {
+        shop.control("refunds", json!({ "status": status })).await;
+        for refund in &refunds {
+            let id = refund.id().parse().unwrap();
+            saga::execute_refund(app, &host, id, true).await.unwrap();
+            assert_eq!(host.read(|show| show.refunds.get(&id).unwrap().is_open()), status == "pending");
+        }
+    }
+    // localstripe ignores idempotency keys, as Stripe does after a day.
+    shop.assert_totals(1000, 300).await;
+
+    // A charge that no journal contains is refunded, and one of the company's restaurant is not.
+    for payment in [Some(PaymentId::new(shop.office.show, Timestamp::now(), 7)), None] {
+        shop.control("foreign_charge", json!({ "payment": payment })).await;
+    }
+    assert_eq!(shop.compare().await.stray, 1);
+    shop.assert_totals(2400, 1000).await;
+
+    shop.control("refunds", json!({ "status": "failed" })).await;
+    shop.compare().await;
+    let payment = order.read(paid.id()).await;
+    assert_eq!(
+        (&payment["owed"]["amount"], &payment["reason"]),
+        (&json!(300), &json!("lost_or_stolen_card"))
+    );
+    shop.assert_totals(2400, 0).await;
+}
