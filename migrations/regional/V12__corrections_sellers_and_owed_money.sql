@@ -26,6 +26,9 @@ ALTER TABLE notice_outbox ADD COLUMN free_order_by uuid;
 ALTER TABLE payments ADD COLUMN owed bigint NOT NULL DEFAULT 0;
 CREATE INDEX payments_owed ON payments (created_at) WHERE owed > 0;
 
+-- The status of a payment's dispute, if it has one.
+ALTER TABLE payments ADD COLUMN dispute text;
+
 -- The projector writes the shows that have such money anew.
 DELETE FROM projected WHERE show_id IN (SELECT show_id FROM refunds WHERE status = 'failed');
 

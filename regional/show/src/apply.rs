@@ -157,6 +157,10 @@ impl Show {
                 self.payment(*payment)?.write(|details| details.reference = Some(reference.as_str().into()));
                 Ok(())
             }
+            Event::PaymentDisputed { payment, dispute } => {
+                self.payment(*payment)?.write(|details| details.dispute = Some(*dispute));
+                Ok(())
+            }
             Event::PaymentPending { payment } => {
                 self.payment(*payment)?.first = Some(First::Pending);
                 Ok(())

@@ -167,6 +167,8 @@ pub enum Outcome {
     },
     Completed,
     Pending,
+    /// The customer has disputed the captured payment, or the dispute has changed.
+    Disputed(crate::Dispute),
     /// No money was charged, and none will be.
     Failed {
         reason: String,

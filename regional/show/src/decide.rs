@@ -15,7 +15,7 @@ use super::event::{Before, Cancellation, Event, GivenBack, Origin, Rule, ScanPur
 use super::manage;
 use super::moment::Moment;
 use super::money::{paid_by, quote};
-use super::payment::{Method, Payment, PaymentStatus, RefundStatus};
+use super::payment::{DisputeStatus, Method, Payment, PaymentStatus, RefundStatus};
 use super::slab::{Slot, WithId};
 use super::state::{Line, Reservation, ReservationStatus, SeatState, Show, ShowStatus, TicketStatus};
 use crate::SeatType;
@@ -579,6 +579,10 @@ fn settle_payment(
         (Outcome::NotPrepared { reason }, PaymentStatus::Pending) if payment.reference().is_none() => {
             Ok(vec![Event::PaymentFailed { payment: id, reason: reason.clone(), declined: false }])
         }
+        (Outcome::Disputed(_), PaymentStatus::Pending | PaymentStatus::Failed) => Ok(Vec::new()),
+        (Outcome::Disputed(dispute), _) if payment.dispute() != Some(*dispute) => {
+            Ok(vec![Event::PaymentDisputed { payment: id, dispute: *dispute }])
+        }
         (Outcome::Pending, PaymentStatus::Pending) if payment.first.is_none() => {
             Ok(vec![Event::PaymentPending { payment: id }])
         }
@@ -669,6 +673,10 @@ fn refund(
         PaymentStatus::Failed => return Err(Refusal::WrongState("the payment failed; nothing was charged")),
         PaymentStatus::Refunded => return Err(Refusal::RefundTooLarge { remainder: 0 }),
     }
+    // The bank returns the money, or may still do so.
+    if matches!(payment.dispute_status(), Some(DisputeStatus::Open | DisputeStatus::Lost)) {
+        return Err(Refusal::WrongState("the payment is disputed"));
+    }
     let remainder = payment.refundable();
     let amount = command.amount.unwrap_or(remainder);
     if amount <= 0 || amount > remainder {
@@ -702,7 +710,10 @@ fn refund_manually(show: &Show, command: &ManualRefund, by: Option<UserId>) -> R
     if is_same(by, show.reservation_of(&payment).customer) {
         return Err(Refusal::OwnOrder);
     }
-    let owed = payment.owed();
+    if payment.dispute_status() == Some(DisputeStatus::Open) {
+        return Err(Refusal::WrongState("the payment is disputed"));
+    }
+    let owed = payment.outstanding();
     if owed == 0 {
         return Err(Refusal::WrongState("no money is owed for this payment"));
     }

@@ -267,6 +267,11 @@ written_and_read! {
             refund: RefundId,
             reason: String,
         },
+        /// A dispute began or changed. Seats and tickets stay as they are.
+        PaymentDisputed {
+            payment: PaymentId,
+            dispute: crate::Dispute,
+        },
         /// Staff returned owed money without the provider, for instance in cash.
         RefundedManually {
             payment: PaymentId,
@@ -317,6 +322,7 @@ impl Event {
             | Self::Lapsed { .. }
             | Self::Extended { .. }
             | Self::PaymentPrepared { .. }
+            | Self::PaymentDisputed { .. }
             | Self::PaymentPending { .. }
             | Self::PaymentCompleted { .. }
             | Self::PaymentFailed { .. }

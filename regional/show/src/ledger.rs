@@ -291,6 +291,10 @@ impl Ledger {
                 }
                 _ => self.wrong(Fault::Payment, format!("{payment} is prepared twice, or was not pending")),
             },
+            Event::PaymentDisputed { payment, .. } => match self.charges.get(payment) {
+                Some(charge) if charge.money == Money::Taken => {}
+                _ => self.wrong(Fault::Payment, format!("{payment} is disputed, but was not captured")),
+            },
             Event::PaymentFailed { payment, .. } => match self.charges.get_mut(payment) {
                 Some(charge) if charge.money == Money::Open => charge.money = Money::Failed,
                 _ => self.wrong(Fault::Payment, format!("{payment} fails, but was not pending")),

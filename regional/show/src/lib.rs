@@ -52,7 +52,9 @@ pub use event::{
 };
 pub use moment::Moment;
 pub use money::{Quote, quote};
-pub use payment::{FirstResult, Method, Payment, PaymentStatus, Refund, RefundStatus};
+pub use payment::{
+    Dispute, DisputeStatus, FirstResult, Method, Payment, PaymentStatus, Refund, RefundStatus,
+};
 pub use plan::{Category, Place, Plan, Row, Spot};
 pub use seat_type::SeatType;
 pub use seating::{SeatNumber, neighbours, seat_name};

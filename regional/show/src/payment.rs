@@ -27,6 +27,22 @@ pub enum PaymentStatus {
     PartiallyRefunded,
 }
 
+/// The state of a customer's request to the bank to reverse a payment. `won` and `lost` are from the cinema's view.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum DisputeStatus {
+    Open,
+    Won,
+    Lost,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Dispute {
+    pub status: DisputeStatus,
+    /// What the bank has returned to the customer for good, in minor units.
+    pub charged_back: i64,
+}
+
 /// The first result of a payment request. A repetition under the same key returns it again.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FirstResult {
@@ -78,6 +94,7 @@ pub(super) struct Details {
     pub owed: i64,
     /// The manual refunds, which are part of `refunded`.
     pub refunded_manually: i64,
+    pub dispute: Option<Dispute>,
 }
 
 impl Named for Payment {
@@ -133,6 +150,19 @@ impl Payment {
     /// refund it again or manually.
     pub fn owed(&self) -> i64 {
         self.details.as_ref().map_or(0, |details| details.owed)
+    }
+
+    /// What staff still have to return: the owed money that the customer has not got through a dispute.
+    pub fn outstanding(&self) -> i64 {
+        self.owed().saturating_sub(self.dispute().map_or(0, |dispute| dispute.charged_back)).max(0)
+    }
+
+    pub fn dispute(&self) -> Option<Dispute> {
+        self.details.as_ref()?.dispute
+    }
+
+    pub fn dispute_status(&self) -> Option<DisputeStatus> {
+        self.dispute().map(|dispute| dispute.status)
     }
 
     /// The part of `refunded` that the provider knows.

@@ -179,7 +179,7 @@ pub(super) async fn refund_manually(
     let view = host.read(|show| ManualRefundView {
         payment_id: payment,
         refunded: show.plan.money(refunded),
-        owed: show.plan.money(show.payments.get(&payment).map_or(0, |payment| payment.owed())),
+        owed: show.plan.money(show.payments.get(&payment).map_or(0, |payment| payment.outstanding())),
     });
     let response = with_show_headers(&host, (StatusCode::CREATED, Json(view)));
     Ok(if repeated { mark_replayed(response) } else { response })

@@ -27,6 +27,8 @@ pub struct ListedCharge {
     pub amount: i64,
     pub refunded: i64,
     pub currency: Currency,
+    #[serde(default)]
+    pub is_disputed: bool,
     pub changed_at: Timestamp,
 }
 

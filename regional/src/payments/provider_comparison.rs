@@ -154,7 +154,7 @@ impl ProviderComparison {
                 is_it && settled && sums == [listed.amount, listed.refunded]
             })
         };
-        Ok(moved.into_iter().filter(|charge| !in_order(charge)).collect())
+        Ok(moved.into_iter().filter(|charge| charge.1.is_disputed || !in_order(charge)).collect())
     }
 
     async fn compare(
@@ -184,6 +184,9 @@ impl ProviderComparison {
             (verdict(payment.as_deref(), giving_back, listed), payment.map(WithId::to_owned))
         };
         let (verdict, payment) = host.read(look);
+        if let Some(payment) = payment.as_ref().filter(|_| listed.is_disputed) {
+            saga::record_dispute(&self.app, payment.into()).await?;
+        }
         match (verdict, payment) {
             (Verdict::NotJournaled, Some(payment)) => {
                 found.not_journaled += 1;

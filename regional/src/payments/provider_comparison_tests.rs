@@ -30,6 +30,7 @@ impl Books {
         let currency = "EUR".parse().unwrap();
         let listed = ListedCharge {
             reference: None,
+            is_disputed: false,
             id: id.to_string(),
             status,
             amount,
@@ -203,6 +204,7 @@ async fn an_unknown_charge_is_refunded_once_under_one_key_despite_retries() {
 fn a_pending_refund_is_not_a_difference() {
     let listed = |status, amount, refunded| ListedCharge {
         reference: None,
+        is_disputed: false,
         id: String::new(),
         status,
         amount,

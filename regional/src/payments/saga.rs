@@ -162,7 +162,7 @@ async fn execute(
 pub async fn journal(app: &App, payment: PaymentId, outcome: Outcome) -> Result<ShowHandle, SettlementError> {
     let show = payment.show();
     let refund = RefundId::new(show, Timestamp::now(), rand::random());
-    let is_result = !matches!(outcome, Outcome::Prepared { .. });
+    let is_result = !matches!(outcome, Outcome::Prepared { .. } | Outcome::Disputed(_));
     let command = Command::SettlePayment { payment, outcome, chance: rand::random(), refund };
     let (host, answer) = execute(app, show, command).await?;
     let started = match &answer {
@@ -190,6 +190,16 @@ pub async fn journal(app: &App, payment: PaymentId, outcome: Outcome) -> Result<
         execute_refund(app, &host, id, !(started && id == refund)).await?;
     }
     Ok(host)
+}
+
+/// Journals the present state of a payment's dispute.
+pub async fn record_dispute(app: &App, payment: Target<'_>) -> Result<(), SettlementError> {
+    if let Some(stripe) = app.provider.as_stripe()
+        && let Some(dispute) = stripe.find_dispute(payment).await?
+    {
+        journal(app, payment.id, Outcome::Disputed(dispute)).await?;
+    }
+    Ok(())
 }
 
 /// Refunds a charge that the provider has and no journal entry contains. The journal first records that the money is

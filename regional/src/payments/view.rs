@@ -4,7 +4,9 @@ use anyhow::Context;
 use common::{Money, PaymentId, RefundId, ReservationId, ShowId};
 use jiff::Timestamp;
 use serde::Serialize;
-use show::{FirstResult, Method, Moment, Payment, PaymentStatus, Refund, RefundStatus, Show, WithId};
+use show::{
+    DisputeStatus, FirstResult, Method, Moment, Payment, PaymentStatus, Refund, RefundStatus, Show, WithId,
+};
 use tokio_postgres::Row;
 use utoipa::ToSchema;
 
@@ -22,6 +24,8 @@ pub struct PaymentView {
     pub refunded: Money,
     /// Money that the customer is entitled to and that the payment provider did not refund. Staff return it.
     pub owed: Money,
+    /// Set if the customer has asked the bank to reverse the payment.
+    pub dispute: Option<DisputeStatus>,
     /// Why the payment failed, or why money is owed.
     pub reason: Option<String>,
     pub created_at: Timestamp,
@@ -44,7 +48,8 @@ impl PaymentView {
             status: payment.status,
             amount: show.plan.money(payment.amount),
             refunded: show.plan.money(payment.refunded),
-            owed: show.plan.money(payment.owed()),
+            owed: show.plan.money(payment.outstanding()),
+            dispute: payment.dispute_status(),
             reason: payment.failure().map(str::to_owned),
             created_at: payment.started_at.time(),
             updated_at: payment.updated_at.time(),
@@ -68,6 +73,7 @@ impl PaymentView {
             amount: money("amount"),
             refunded: money("refunded"),
             owed: money("owed"),
+            dispute: row.get::<_, Option<&str>>("dispute").map(named).transpose()?,
             reason: row.get("reason"),
             created_at: row.get("created_at"),
             updated_at: row.get("updated_at"),
@@ -87,7 +93,15 @@ impl PaymentView {
             if status == PaymentStatus::Pending { None } else { payment.settled_at.map(Moment::time) };
         let nothing = show.plan.money(0);
         let updated_at = settled_at.unwrap_or(payment.started_at.time());
-        Self { status, updated_at, settled_at, refunded: nothing, owed: nothing, ..Self::of(show, payment) }
+        Self {
+            status,
+            updated_at,
+            settled_at,
+            refunded: nothing,
+            owed: nothing,
+            dispute: None,
+            ..Self::of(show, payment)
+        }
     }
 }
 

@@ -265,6 +265,7 @@ impl Touched {
             | Event::Retaken { reservation } => mark(&mut self.reservations, *reservation, false),
             Event::PaymentStarted { payment, .. } => mark(&mut self.payments, *payment, true),
             Event::PaymentPrepared { payment, .. }
+            | Event::PaymentDisputed { payment, .. }
             | Event::PaymentPending { payment }
             | Event::PaymentCompleted { payment, .. }
             | Event::PaymentFailed { payment, .. }

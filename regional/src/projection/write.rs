@@ -92,8 +92,8 @@ impl Rows {
         }
         let mut payments = Table::new(
             "payments",
-            "show_id, own, reservation, customer, method, status, amount, refunded, owed, reason, created_at, \
-             updated_at, settled_at",
+            "show_id, own, reservation, customer, method, status, amount, refunded, owed, dispute, reason, \
+             created_at, updated_at, settled_at",
         );
         for row in &self.payments {
             payments.row(row.id.show(), row.id.own(), row.is_new);
@@ -104,6 +104,7 @@ impl Rows {
             payments.bytes(&row.amount.to_be_bytes());
             payments.bytes(&row.refunded.to_be_bytes());
             payments.bytes(&row.owed.to_be_bytes());
+            payments.optional(row.dispute.map(name).as_ref().map(String::as_bytes));
             payments.optional(row.reason.as_ref().map(String::as_bytes));
             payments.time(row.created_at);
             payments.time(row.updated_at);

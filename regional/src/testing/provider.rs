@@ -157,6 +157,7 @@ impl Provider for FakeProvider {
             refunded: records.refunded(|payment| payment == *id),
             currency: amount.currency,
             reference: None,
+            is_disputed: false,
             changed_at: Timestamp::now(),
         };
         Ok(Changes { charges: records.charges.iter().map(listed).collect(), next: None })

@@ -89,7 +89,10 @@ impl ShowState {
                     return Err(("S7", format!("{payment} is started twice")));
                 }
             }
-            Event::PaymentPrepared { .. } | Event::PaymentPending { .. } | Event::StrayReturned { .. } => {}
+            Event::PaymentPrepared { .. }
+            | Event::PaymentDisputed { .. }
+            | Event::PaymentPending { .. }
+            | Event::StrayReturned { .. } => {}
             Event::PaymentCompleted { payment, .. } => {
                 let paid = self.paid(payment)?;
                 (paid.came, paid.now.status) = (true, "completed".into());

@@ -139,6 +139,7 @@ fn a_providers_reference_in_format_1_still_folds() {
     let show = folded(FORMAT_1_PROVIDER);
     let payment = show.payments.values().next().unwrap();
     assert_eq!((payment.status, payment.reference()), (PaymentStatus::Completed, Some("main/pi_1")));
+    assert_eq!(payment.dispute(), Some(Dispute { status: DisputeStatus::Lost, charged_back: 1500 }));
 }
 
 /// The sample must contain every kind of event. A new kind needs a new line in the sample.
@@ -153,6 +154,7 @@ fn the_sample_has_every_kind_of_event() {
         "extended",
         "payment_started",
         "payment_prepared",
+        "payment_disputed",
         "payment_pending",
         "payment_completed",
         "payment_failed",

@@ -11,7 +11,13 @@ use super::objects::{Event, List, StripeCharge};
 use super::{Stripe, refunds_of};
 use crate::payments::{Changes, ListedCharge};
 
-const EVENTS: &[&str] = &["refund.created", "refund.failed"];
+const EVENTS: &[&str] = &[
+    "refund.created",
+    "refund.failed",
+    "charge.dispute.created",
+    "charge.dispute.updated",
+    "charge.dispute.closed",
+];
 
 /// A cursor is `number of the list:last id`. Each account has two lists.
 pub async fn page(stripe: &Stripe, since: Timestamp, cursor: Option<&str>) -> Result<Changes, ProviderError> {
@@ -59,7 +65,8 @@ async fn of_event(
     let refunds = refunds_of(client, intent).await?;
     let counted = refunds.iter().filter(|refund| !matches!(refund.state(), Refunded::Failed(_)));
     charge.amount_refunded = counted.map(|refund| refund.amount).sum();
-    Ok(listed(account, &charge, event.created))
+    let is_disputed = event.kind.starts_with("charge.dispute.");
+    Ok(listed(account, &charge, event.created).map(|listed| ListedCharge { is_disputed, ..listed }))
 }
 
 /// `None` for failed attempts, and for charges of the account that are not ours.
@@ -72,6 +79,7 @@ fn listed(account: &str, charge: &StripeCharge, changed_secs: i64) -> Option<Lis
         amount: from_stripe(charge.amount, currency),
         refunded: from_stripe(charge.amount_refunded, currency),
         currency,
+        is_disputed: false,
         changed_at: Timestamp::from_second(changed_secs).ok()?,
     })
 }

@@ -8,6 +8,7 @@ mod amounts;
 mod changes;
 mod client;
 mod config;
+mod disputes;
 mod objects;
 mod signature;
 #[cfg(test)]

@@ -79,6 +79,15 @@ class Session(StripeObject):
     _id_prefix = "cs_"
 
 
+class Dispute(StripeObject):
+    object = "dispute"
+    _id_prefix = "du_"
+
+
+def list_disputes(payment_intent, **page):
+    return listing([dispute for dispute in stored(Dispute) if dispute.payment_intent == payment_intent], **page)
+
+
 def create_intent(allowed_payment_method_types, **data):
     return PaymentIntent._api_create(**data)
 
@@ -111,6 +120,8 @@ def expire(id):
 
 
 def create_refund(**data):
+    if any(dispute.status in ("needs_response", "lost") for dispute in list_disputes(data["payment_intent"])._list):
+        raise UserError(400, "The charge is disputed", {"code": "charge_disputed"})
     refund = assign(Refund._api_create(**data), stripe.Refund, status=refund_status)
     Event("refund.created", refund)
     return refund
@@ -136,6 +147,7 @@ ROUTES = {
     "GET refunds": (params.RefundListParams, list_refunds),
     "GET charges": (params.ChargeListParams, lambda **page: listing(stored(Charge), **page)),
     "GET charges/ID": (params.ChargeRetrieveParams, Charge._api_retrieve),
+    "GET disputes": (params.DisputeListParams, list_disputes),
     "GET events": (params.EventListParams, list_events),
 }
 ID = r"\b(?:pi|cs|ch)_\w+"
@@ -199,6 +211,14 @@ class Controls:
             refund.status = status
             if status == "failed":
                 Event("refund.failed", assign(refund, stripe.Refund, failure_reason="lost_or_stolen_card"))
+
+    def dispute(status, amount):
+        """Begins or changes the dispute of the last charge."""
+        charge = stored(Charge)[-1]
+        known = list_disputes(charge.payment_intent)._list
+        of = {"charge": charge.id, "payment_intent": charge.payment_intent, "currency": charge.currency}
+        dispute = assign(known[0] if known else Dispute(), stripe.Dispute, status=status, amount=amount, **of)
+        Event("charge.dispute.updated" if known else "charge.dispute.created", dispute)
 
     def foreign_charge(payment):
         metadata = {"marquee_payment": payment} if payment else {}

@@ -311,3 +311,39 @@ async fn refunds_are_sent_once_and_owed_if_they_fail() {
     );
     shop.assert_totals(2400, 0).await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn disputed_money_is_not_returned_twice() {
+    let Some(shop) = Shop::open().await else { return };
+    let stop = tokio_util::sync::CancellationToken::new();
+    shop.office.region.project(&stop);
+    let (order, employee) = (shop.order("A1").await, shop.office.sign_in("employee"));
+    let paid = order.pay(VISA).await;
+    let dispute = async |status: &str| {
+        shop.control("dispute", json!({ "status": status, "amount": 600 })).await;
+        assert_eq!(shop.compare().await, Differences::default());
+        order.read(paid.id()).await["dispute"].clone()
+    };
+    assert_eq!(dispute("warning_needs_response").await, Value::Null);
+    assert_eq!(dispute("won").await, "won");
+    assert_eq!(shop.refund(paid.id(), "1", 100).await.body["status"], "completed");
+
+    assert_eq!(dispute("needs_response").await, "open");
+    assert_eq!(shop.refund(paid.id(), "2", 100).await.code(), "wrong-state");
+    assert_eq!(order.post("cancel", json!({})).await.body["refund"]["status"], "failed");
+    let path = format!("/v1/payments/{}/manual-refunds", paid.id());
+    let in_cash = async |key| employee.send("POST", &path, key, json!({ "reason": "in cash" })).await;
+    assert_eq!(in_cash("3").await.code(), "wrong-state");
+
+    assert_eq!(dispute("lost").await, "lost");
+    assert_eq!(shop.refund(paid.id(), "4", 100).await.code(), "wrong-state");
+    wait_until("the read model", async || {
+        let listed = &order.customer.get("/v1/payments").await.body["items"][0];
+        listed["dispute"] == "lost" && listed["owed"]["amount"] == 300
+    })
+    .await;
+    assert_eq!(in_cash("5").await.body["refunded"]["amount"], 300);
+    assert_eq!(order.read(paid.id()).await["owed"]["amount"], 0);
+    shop.assert_totals(1000, 100).await;
+    stop.cancel();
+}

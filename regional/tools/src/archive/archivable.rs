@@ -105,8 +105,17 @@ fn blocker(show: &Show, before: Timestamp) -> Option<String> {
     if let Some(held) = show.reservations.values().find(|r| r.status == ReservationStatus::Reserved) {
         return Some(format!("unsettled: {} is held", held.id));
     }
-    if let Some(payment) = show.payments.values().find(|payment| payment.owed() > 0) {
-        return Some(format!("unsettled: {} of {} is owed to the customer", payment.owed(), payment.id));
+    if let Some(payment) = show.payments.values().find(|payment| payment.outstanding() > 0) {
+        return Some(format!(
+            "unsettled: {} of {} is owed to the customer",
+            payment.outstanding(),
+            payment.id
+        ));
+    }
+    if let Some(payment) =
+        show.payments.values().find(|p| p.dispute_status() == Some(show::DisputeStatus::Open))
+    {
+        return Some(format!("unsettled: {} is disputed", payment.id));
     }
     if show.status == ShowStatus::Canceled
         && let Some(left) = show.reservations.values().find(|r| r.status == ReservationStatus::Paid)

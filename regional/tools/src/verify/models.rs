@@ -62,8 +62,9 @@ fn expected(state: &Show) -> [(&'static str, Table); 6] {
         let row = row(json!({
             "reservation": bytes(reservation.id.own()), "customer": owner.map(|owner| owner.0),
             "method": p.method, "status": p.status, "amount": p.amount, "refunded": p.refunded,
-            "owed": p.owed(), "reason": p.failure(), "created_at": p.started_at.time(),
-            "settled_at": p.settled_at.map(Moment::time), "updated_at": p.updated_at.time(),
+            "owed": p.outstanding(), "reason": p.failure(), "created_at": p.started_at.time(),
+            "settled_at": p.settled_at.map(Moment::time), "dispute": p.dispute_status(),
+            "updated_at": p.updated_at.time(),
         }));
         (bytes(p.id.own()), row)
     });

@@ -139,7 +139,7 @@ const Payments = ({ payments, onRefund }: { payments: Payment[]; onRefund: (paym
     <h3>{text.payments}</h3>
     <ul>
       {payments.map(payment => {
-        const { id, created_at, method, status, amount, refunded } = payment;
+        const { id, created_at, method, status, amount, refunded, dispute } = payment;
         const isPaid = status === 'completed' || status === 'partially_refunded';
         return (
           <li key={id}>
@@ -149,8 +149,11 @@ const Payments = ({ payments, onRefund }: { payments: Payment[]; onRefund: (paym
               <br />
               {text.paymentStates[status]}
               {refunded.amount > 0 && ` (${money(refunded)})`}
+              {dispute && `, ${text.disputes[dispute]}`}
             </span>
-            {isPaid && <Button onClick={() => onRefund(payment)}>{text.refund}</Button>}
+            {isPaid && (!dispute || dispute === 'won') && (
+              <Button onClick={() => onRefund(payment)}>{text.refund}</Button>
+            )}
           </li>
         );
       })}

@@ -28,6 +28,7 @@ export const bookings: typeof en = {
   cancelSeats: 'Plätze stornieren',
   payments: 'Zahlungen',
   methods: { cash: 'Bar', card: 'Karte', online: 'Online' },
+  disputes: { open: 'angefochten', won: 'Anfechtung abgewiesen', lost: 'zurückgebucht' },
   paymentStates: {
     pending: 'In Bearbeitung',
     completed: 'Bezahlt',

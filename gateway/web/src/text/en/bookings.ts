@@ -22,6 +22,7 @@ export const bookings = {
   cancelSeats: 'Cancel seats',
   payments: 'Payments',
   methods: { cash: 'Cash', card: 'Card', online: 'Online' },
+  disputes: { open: 'disputed', won: 'dispute won', lost: 'charged back' },
   paymentStates: {
     pending: 'Being processed',
     completed: 'Paid',

@@ -67,6 +67,7 @@ pub struct Paying {
     pub amount: i64,
     money: Money,
     told: bool,
+    dispute: Option<Dispute>,
     is_prepared: bool,
     settled_at: Option<Timestamp>,
     /// The money that the provider refused to refund.
@@ -285,6 +286,9 @@ impl Slow {
                         Outcome::Prepared { .. } | Outcome::NotPrepared { .. } => {
                             p.money != Money::Open || p.is_prepared
                         }
+                        Outcome::Disputed(dispute) => {
+                            matches!(p.money, Money::Open | Money::Failed) || p.dispute == Some(*dispute)
+                        }
                         Outcome::Pending => p.money != Money::Open || p.told,
                         Outcome::Failed { .. } => p.money != Money::Open,
                     }
@@ -317,10 +321,14 @@ impl Slow {
                     if is_own(asked, self.bookings[&paying.of].customer) {
                         reasons.refusals.push(Refusal::OwnOrder);
                     }
-                    if paying.owed == 0 {
+                    if paying.dispute.is_some_and(|dispute| dispute.status == DisputeStatus::Open) {
+                        reasons.refusals.push(Refusal::WrongState("the payment is disputed"));
+                    }
+                    let owed = paying.owed - paying.dispute.map_or(0, |dispute| dispute.charged_back);
+                    if owed <= 0 {
                         reasons.refusals.push(Refusal::WrongState("no money is owed for this payment"));
-                    } else if refund.amount.is_some_and(|amount| amount <= 0 || amount > paying.owed) {
-                        reasons.refusals.push(Refusal::RefundTooLarge { remainder: paying.owed });
+                    } else if refund.amount.is_some_and(|amount| amount <= 0 || amount > owed) {
+                        reasons.refusals.push(Refusal::RefundTooLarge { remainder: owed });
                     }
                 }
             },
@@ -822,6 +830,10 @@ impl Slow {
             return reasons.refusals.push(Refusal::UnknownPayment);
         }
         let left = self.payments[&refund.payment].amount - self.back(refund.payment);
+        if self.payments[&refund.payment].dispute.is_some_and(|dispute| dispute.status != DisputeStatus::Won)
+        {
+            reasons.refusals.push(Refusal::WrongState("the payment is disputed"));
+        }
         match self.status(refund.payment) {
             PaymentStatus::Pending => reasons.refusals.push(Refusal::PaymentUnderWay(refund.payment)),
             PaymentStatus::Failed => {
@@ -1002,6 +1014,7 @@ impl Slow {
                     amount,
                     money: Money::Open,
                     told: false,
+                    dispute: None,
                     is_prepared: false,
                     settled_at: None,
                     owed: 0,
@@ -1060,7 +1073,8 @@ impl Slow {
             }
             Command::RefundManually(refund) => {
                 let paying = self.payments.get_mut(&refund.payment).unwrap();
-                let amount = refund.amount.unwrap_or(paying.owed);
+                let charged_back = paying.dispute.map_or(0, |dispute| dispute.charged_back);
+                let amount = refund.amount.unwrap_or(paying.owed - charged_back);
                 paying.owed -= amount;
                 paying.refunded_manually += amount;
             }
@@ -1240,6 +1254,7 @@ impl Slow {
             (p.of, p.amount, p.money)
         };
         match outcome {
+            Outcome::Disputed(dispute) => self.payments.get_mut(&id).unwrap().dispute = Some(*dispute),
             Outcome::Pending => self.payments.get_mut(&id).unwrap().told = true,
             Outcome::Prepared { .. } => self.payments.get_mut(&id).unwrap().is_prepared = true,
             Outcome::NotPrepared { .. } | Outcome::Failed { .. } => {

@@ -175,7 +175,7 @@ fn step() -> impl Strategy<Value = Step> {
         6 => (which(), seats(), staff()).prop_map(|(which, seats, staff)| Step::Change { which, seats, staff }),
         10 => (which(), prop::bool::weighted(0.2), prop::bool::weighted(0.95))
             .prop_map(|(which, cash, token)| Step::Pay { which, cash, token }),
-        16 => (which(), 0..8_u8).prop_map(|(which, outcome)| Step::Settle { which, outcome }),
+        18 => (which(), 0..9_u8).prop_map(|(which, outcome)| Step::Settle { which, outcome }),
         7 => (which(), prop::option::weighted(0.4, seats()), staff())
             .prop_map(|(which, seats, staff)| Step::Cancel { which, seats, staff }),
         4 => (which(), prop::option::of(0..2_500_u16)).prop_map(|(which, amount)| Step::Refund { which, amount }),
@@ -313,6 +313,12 @@ impl Step {
                     3 => Outcome::Pending,
                     6 => Outcome::Prepared { reference: format!("pi_{chance}") },
                     7 => Outcome::NotPrepared { reason: "no".into() },
+                    8 => {
+                        let ends =
+                            [(DisputeStatus::Open, 0), (DisputeStatus::Won, 0), (DisputeStatus::Lost, 600)];
+                        let (status, charged_back) = ends[usize::from(which / 7) % 3];
+                        Outcome::Disputed(Dispute { status, charged_back })
+                    }
                     n => Outcome::Failed { reason: "no".into(), declined: *n == 4 },
                 };
                 Command::SettlePayment { payment: payment(*which, stage), outcome, chance, refund }
