@@ -12,11 +12,13 @@ use reqwest::header::{HeaderMap, HeaderValue};
 use reqwest::{Method, StatusCode};
 use serde_json::Value;
 
-/// Number of requests that were repeated after a 429. Printed at the end of a run, because rate limits that affect
-/// well-behaved clients are a problem.
-pub static RETRIED_429: AtomicU64 = AtomicU64::new(0);
+/// Number of requests that were repeated after a 429 or a 503 `overloaded`. Printed at the end of a run, because limits
+/// that affect well-behaved clients are a problem.
+pub static RETRIED: AtomicU64 = AtomicU64::new(0);
 
 const MAX_RETRIES: u32 = 60;
+/// Gateways shed load for a few seconds after the machine has stalled. Longer overload fails the test.
+const MAX_RETRIES_OVERLOADED: u32 = 5;
 
 #[derive(Clone)]
 pub struct Client {
@@ -57,7 +59,7 @@ impl Client {
             headers: HeaderMap::new(),
             body: None,
             chunked: false,
-            retry_429: true,
+            retries: true,
         }
     }
 
@@ -91,7 +93,7 @@ pub struct Request {
     headers: HeaderMap,
     body: Option<Vec<u8>>,
     chunked: bool,
-    retry_429: bool,
+    retries: bool,
 }
 
 impl Request {
@@ -131,9 +133,9 @@ impl Request {
         self
     }
 
-    /// Returns a 429 to the caller instead of repeating the request.
+    /// Returns a 429 or a 503 `overloaded` to the caller instead of repeating the request.
     pub fn without_retry(mut self) -> Self {
-        self.retry_429 = false;
+        self.retries = false;
         self
     }
 
@@ -170,10 +172,19 @@ impl Request {
 
     /// Sends the request. The error is one of transport: connection refused or lost, or a timeout (60 s).
     pub async fn attempt(&self) -> Result<Response, reqwest::Error> {
-        let response = self.begin().await?;
-        let (status, headers) = (response.status(), response.headers().clone());
-        let body = response.bytes().await?.to_vec();
-        Ok(Response { request: self.to_string(), status, headers, body })
+        let mut refusals = 0;
+        loop {
+            let response = self.begin().await?;
+            let (status, headers) = (response.status(), response.headers().clone());
+            let body = response.bytes().await?.to_vec();
+            let is_overloaded = status == StatusCode::SERVICE_UNAVAILABLE
+                && serde_json::from_slice::<Value>(&body).is_ok_and(|problem| problem["code"] == "overloaded");
+            if !self.retries || !is_overloaded || refusals >= MAX_RETRIES_OVERLOADED {
+                return Ok(Response { request: self.to_string(), status, headers, body });
+            }
+            refusals += 1;
+            wait_before_retry(&headers).await;
+        }
     }
 
     /// Sends the request until the status is not 429, and returns the response before its body has been read.
@@ -181,19 +192,22 @@ impl Request {
         let mut refusals = 0;
         loop {
             let response = self.send().await?;
-            if !self.retry_429
+            if !self.retries
                 || response.status() != StatusCode::TOO_MANY_REQUESTS
                 || refusals >= MAX_RETRIES
             {
                 return Ok(response);
             }
             refusals += 1;
-            RETRIED_429.fetch_add(1, Ordering::Relaxed);
-            let after =
-                response.headers().get("retry-after").and_then(|secs| secs.to_str().ok()?.parse().ok());
-            tokio::time::sleep(Duration::from_secs(after.expect("a 429 has a Retry-After header"))).await;
+            wait_before_retry(response.headers()).await;
         }
     }
+}
+
+async fn wait_before_retry(headers: &HeaderMap) {
+    RETRIED.fetch_add(1, Ordering::Relaxed);
+    let secs = headers.get("retry-after").and_then(|secs| secs.to_str().ok()?.parse().ok());
+    tokio::time::sleep(Duration::from_secs(secs.expect("the response has a Retry-After header"))).await;
 }
 
 /// Adds a header whose value may be any bytes, also invalid UTF-8.

@@ -56,7 +56,7 @@ use world::{World, step, wait_for_all_regions, wait_until};
 type Journey = fn(Arc<World>) -> Pin<Box<dyn Future<Output = ()> + Send>>;
 
 macro_rules! journeys {
-    ($($name:literal => $walk:path,)*) => {
+    ($($name:literal => $walk:path),* $(,)?) => {
         &[$(($name, |world| Box::pin($walk(world)))),*]
     };
 }
@@ -165,98 +165,79 @@ impl DataFolder {
     }
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn three_regions() {
+/// Starts a platform, runs the journeys in order, also after one has failed, and stops the platform.
+async fn run(options: Options, journeys: &[(&str, Journey)]) {
     let _lock = PLATFORM_LOCK.lock().await;
-    if !JOURNEYS.iter().any(|(name, _)| is_selected(name)) {
-        return;
-    }
-    let folder = DataFolder::new("three-regions");
-    let world = start(options(&["eu", "us", "ap"], &folder.path, true, None), seed()).await;
-    let world = Arc::new(world);
-    let mut failed = Vec::new();
-    for (name, walk) in JOURNEYS.iter().filter(|(name, _)| is_selected(name)) {
+    let world = Arc::new(start(options, seed()).await);
+    let mut failures = Vec::new();
+    for &(name, walk) in journeys {
         step(&format!("journey: {name}"));
-        let started = Instant::now();
-        // In a task of its own, so that a panic ends only this journey and the platform is still stopped.
-        let shared = world.clone();
-        let journey = async move {
+        let (started, shared) = (Instant::now(), world.clone());
+        // In a task of its own, so that a panic ends only this journey.
+        let result = tokio::spawn(async move {
             wait_for_all_regions(&shared).await;
             walk(shared).await;
-        };
-        if tokio::spawn(journey).await.is_err() {
-            failed.push(*name);
-        }
-        let verdict = if failed.last() == Some(name) { "FAILED" } else { "passed" };
+        });
+        let failure = result.await.err().map(|panic| format!("journey {name}: {panic}"));
+        let verdict = if failure.is_some() { "FAILED" } else { "passed" };
         step(&format!("journey: {name} {verdict} in {:?}", started.elapsed()));
+        failures.extend(failure);
     }
-    step(&format!("{} requests were repeated after a 429", client::RETRIED_429.load(Ordering::Relaxed)));
-    if !failed.is_empty() {
-        print_error_logs(&folder.path);
+    let retried = client::RETRIED.swap(0, Ordering::Relaxed);
+    step(&format!("{retried} requests were repeated after a rate limit or overload"));
+    if !failures.is_empty() {
+        print_error_logs(&world.data);
     }
     stop(&world).await;
-    assert!(failed.is_empty(), "journeys failed: {failed:?} (seed {}); see the panics above", world.seed);
+    // The test harness prints the panics only after the other platforms have run, hundreds of lines later.
+    failures.iter().for_each(|failure| step(failure));
+    assert!(failures.is_empty(), "{} journeys failed (seed {})", failures.len(), world.seed);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+async fn three_regions() {
+    let selected: Vec<_> = JOURNEYS.iter().copied().filter(|(name, _)| is_selected(name)).collect();
+    if !selected.is_empty() {
+        let folder = DataFolder::new("three-regions");
+        run(options(&["eu", "us", "ap"], &folder.path, true, None), &selected).await;
+    }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn one_region_with_expiring_reservations() {
-    let _lock = PLATFORM_LOCK.lock().await;
-    if !is_selected("expiry") {
-        return;
+    if is_selected("expiry") {
+        let folder = DataFolder::new("one-region");
+        run(options(&["solo"], &folder.path, false, Some(2)), journeys! { "expiry" => expiry::walk }).await;
     }
-    let folder = DataFolder::new("one-region");
-    let world = Arc::new(start(options(&["solo"], &folder.path, false, Some(2)), seed()).await);
-    let result = tokio::spawn(expiry::walk(world.clone())).await;
-    if result.is_err() {
-        print_error_logs(&folder.path);
-    }
-    stop(&world).await;
-    assert!(result.is_ok(), "the journey failed (seed {}); see the panic above", world.seed);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn one_region_without_secrets_in_logs() {
     let _lock = PLATFORM_LOCK.lock().await;
-    if !is_selected("logs") {
-        return;
+    if is_selected("logs") {
+        let folder = DataFolder::new("logs");
+        logs::walk(&folder.path).await;
     }
-    let folder = DataFolder::new("logs");
-    logs::walk(&folder.path).await;
 }
 
 /// The examples create accounts and cinemas with fixed names, so they need a new platform even with `E2E_KEEP`.
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn one_region_for_integrators() {
-    let _lock = PLATFORM_LOCK.lock().await;
-    if !is_selected("integrators") {
-        return;
+    if is_selected("integrators") {
+        let folder = tempfile::Builder::new().prefix("marquee-test-").tempdir().unwrap();
+        let options = options(&["eu"], folder.path(), false, None);
+        run(options, journeys! { "examples" => examples::walk, "clients" => clients::walk }).await;
     }
-    let folder = tempfile::Builder::new().prefix("marquee-test-").tempdir().unwrap();
-    let world = Arc::new(start(options(&["eu"], folder.path(), false, None), seed()).await);
-    let examples = tokio::spawn(examples::walk(world.clone())).await;
-    let result = examples.and(tokio::spawn(clients::walk(world.clone())).await);
-    if result.is_err() {
-        print_error_logs(folder.path());
-    }
-    stop(&world).await;
-    assert!(result.is_ok(), "a journey failed (seed {}); see the panic above", world.seed);
 }
 
 /// A separate platform, because schemathesis changes and deletes films at random and uses up the limits on mails.
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn three_regions_in_a_browser() {
-    let _lock = PLATFORM_LOCK.lock().await;
-    if !is_selected("browser") {
-        return;
+    if is_selected("browser") {
+        let folder = DataFolder::new("browser");
+        let options = options(&["eu", "us", "ap"], &folder.path, true, None);
+        run(options, journeys! { "browser" => browser::walk }).await;
     }
-    let folder = DataFolder::new("browser");
-    let world = Arc::new(start(options(&["eu", "us", "ap"], &folder.path, true, None), seed()).await);
-    let result = tokio::spawn(browser::walk(world.clone())).await;
-    if result.is_err() {
-        print_error_logs(&folder.path);
-    }
-    stop(&world).await;
-    assert!(result.is_ok(), "the browser tests failed; see the panic above");
 }
 
 /// Prints the errors that the services logged, since the logs are removed with the data folder.

@@ -12,7 +12,7 @@ use marquee::launcher::{Place, Platform, Service};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use crate::client::{Client, text};
+use crate::client::{Client, Request, Response, text};
 
 /// The content of `run.json`. Scripts read this file too, so its format is repeated here instead of using the
 /// launcher's types: an incompatible change of the format fails the tests.
@@ -141,13 +141,8 @@ impl World {
         let gateway = self.gateway(region);
         let username = self.unique_name("guest");
         let (email, password) = (format!("{username}@example.org"), format!("a film a day, {username}"));
-        let user = gateway
-            .post(
-                "/v1/auth/signup",
-                json!({"email": email, "username": username, "name": "Guest", "password": password}),
-            )
-            .await
-            .ok(201);
+        let account = json!({"email": email, "username": username, "name": "Guest", "password": password});
+        let user = send_to_global(gateway.post("/v1/auth/signup", account)).await.ok(201);
         let client = self.sign_in(region, &username, &password).await;
         Person { id: text(&user, "id"), username, password, client }
     }
@@ -155,13 +150,7 @@ impl World {
     pub async fn sign_in(&self, region: &str, username: &str, password: &str) -> Client {
         let gateway = self.gateway(region);
         let form = json!({"grant_type": "password", "username": username, "password": password});
-        let request = gateway.post("/v1/auth/token", form);
-        // After `global` was unreachable, a gateway answers 503 for a moment before it tries `global` again.
-        let response = wait_until("a response to the sign-in", Duration::from_secs(15), async || {
-            let response = request.attempt().await.ok()?;
-            (response.code() != 503).then_some(response)
-        });
-        let tokens = response.await.ok(200);
+        let tokens = send_to_global(gateway.post("/v1/auth/token", form)).await.ok(200);
         gateway.with_token(&text(&tokens, "access_token"))
     }
 
@@ -187,6 +176,15 @@ impl World {
         person.client = self.sign_in(region, &person.username, &person.password).await;
         person
     }
+}
+
+/// Repeats the request after a 503, which means that nothing was done. After `global` was unreachable, a gateway responds
+/// with 503 for a moment before it calls `global` again.
+async fn send_to_global(request: Request) -> Response {
+    wait_until(&format!("a response other than 503 to {request}"), Duration::from_secs(15), async || {
+        request.attempt().await.ok().filter(|response| response.code() != 503)
+    })
+    .await
 }
 
 /// Calls `look` until it returns a value, with pauses of 50 ms. Panics after as many calls as fit into `within`, naming
@@ -222,10 +220,10 @@ pub fn step(line: &str) {
 /// Waits until every region is up. A region that returns is ready before it has caught up, and a fault during that time
 /// would be the second of two.
 pub async fn wait_for_all_regions(world: &World) {
-    let operator = world.staff("operator", None).await;
+    let admin = world.staff("admin", None).await;
     wait_until("every region to be up", Duration::from_secs(120), async || {
         let cluster =
-            operator.get("/v1/cluster").attempt().await.ok().filter(|response| response.code() == 200);
+            admin.get("/v1/cluster").attempt().await.ok().filter(|response| response.code() == 200);
         let regions = cluster.map(|response| crate::client::list(&response.json(), "regions"));
         if regions.is_some_and(|regions| regions.iter().all(|region| region["state"] == "up")) {
             return Some(());

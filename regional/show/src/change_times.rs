@@ -41,6 +41,8 @@ impl Show {
             }
             Event::PaymentStarted { payment, .. }
             | Event::PaymentPending { payment, .. }
+            | Event::PaymentPrepared { payment, .. }
+            | Event::PaymentDisputed { payment, .. }
             | Event::PaymentCompleted { payment, .. }
             | Event::PaymentFailed { payment, .. }
             | Event::PaymentUnclaimed { payment, .. }

@@ -219,7 +219,7 @@ async fn one(injector: &mut Injector, load: &Load, planned: &Planned) -> Injecte
     let mut owners = std::collections::BTreeMap::new();
     for place in 0..REGIONS.len() {
         if owners.len() < load.stage.shows.len() {
-            owners = load.stage.owners(load.http(), place).await;
+            owners.extend(load.stage.owners(load.http(), place).await);
         }
     }
     let begun_before = load.record.now();
@@ -235,8 +235,9 @@ async fn one(injector: &mut Injector, load: &Load, planned: &Planned) -> Injecte
         crate::faults::Fault::RestoreOlder(_) | crate::faults::Fault::PromoteStandby(_) => load.record.now(),
         _ => begun_before,
     };
+    // An overloaded gateway rejects the request for a show's owner. Such a show may be affected, so it counts.
     let is_concerned =
-        |show| concerned.is_none_or(|region| owners.get(show).is_some_and(|owner| owner == REGIONS[region]));
+        |show| concerned.is_none_or(|region| owners.get(show).is_none_or(|owner| owner == REGIONS[region]));
     let shows = load.stage.shows.iter().filter(|show| is_concerned(show)).copied().collect();
     tokio::time::sleep(planned.lasts.saturating_sub(load.record.now().saturating_sub(begun_before))).await;
     match injector.end(planned.fault).await {
