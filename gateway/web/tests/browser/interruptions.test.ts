@@ -104,7 +104,7 @@ test('when the bank answers late, the tickets appear without a reload', async ()
 });
 
 test('a customer leaves the bank’s page, continues, rejects the payment and pays again', async () => {
-  const page = await visit(`/shows/${await findShow(10)}`);
+  const page = await visit(`/shows/${await newShow()}`);
   await hold(page, 'D', 6);
   await page.getByLabel('Card with 3-D Secure').check();
   await payButton(page).click();
@@ -120,7 +120,7 @@ test('a customer leaves the bank’s page, continues, rejects the payment and pa
 });
 
 test('with Stripe, the customer pays on the provider’s page', async () => {
-  const page = await visit(`/shows/${await findShow(10)}`);
+  const page = await visit(`/shows/${await newShow()}`);
   // The test provider also has a hosted page.
   await page.route('**/payment-options', route => route.fulfill({ json: { provider: 'stripe' } }));
   await hold(page, 'D', 4);

@@ -89,6 +89,8 @@ def list_disputes(payment_intent, **page):
 
 
 def create_intent(allowed_payment_method_types, **data):
+    if int(data["amount"]) < 50:
+        raise UserError(400, "The amount is below the minimum", {"code": "amount_too_small"})
     return PaymentIntent._api_create(**data)
 
 
@@ -171,7 +173,8 @@ async def api(request):
         faults.remove(fault)
     if not fault or fault["has_effect"]:
         result = handler(*ids, **data)
-        owners[result.id] = key
+        if request.method == "POST":
+            owners[result.id] = key
     if fault:
         raise UserError(fault["status"], "A fault of the test")
     if isinstance(result, List):
@@ -222,7 +225,9 @@ class Controls:
 
     def foreign_charge(payment):
         metadata = {"marquee_payment": payment} if payment else {}
-        PaymentIntent._api_create(amount=700, currency="eur", payment_method="pm_card_visa", metadata=metadata, confirm=True)
+        intent = PaymentIntent(amount=700, currency="eur", payment_method="pm_card_visa", metadata=metadata)
+        owners[intent.id] = "sk_test_main"
+        PaymentIntent._api_confirm(intent.id)
 
     def sign(body, time, secret):
         return f"t={time},v1={stripe.WebhookSignature._compute_signature(f'{time}.{body}', secret)}"
