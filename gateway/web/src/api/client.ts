@@ -129,6 +129,8 @@ async function sendOnce(address: string, request: Sent, rejected?: string): Prom
     response = await fetch(address, {
       method: request.method.toUpperCase(),
       headers,
+      // After the back button, for instance from a bank's page, browsers would use stale responses.
+      cache: token ? 'no-cache' : 'default',
       signal: request.signal ?? null,
       body: request.body === undefined ? null : JSON.stringify(request.body),
     });
