@@ -76,6 +76,13 @@ impl Problem {
             .with("epoch", epoch)
     }
 
+    /// 429 with `Retry-After`.
+    pub fn too_many(code: &'static str, detail: impl Into<String>, retry_after_secs: u32) -> Self {
+        let mut problem = Self::new(StatusCode::TOO_MANY_REQUESTS, code, detail);
+        problem.retry_after_secs = Some(retry_after_secs);
+        problem
+    }
+
     /// 503 with `Retry-After`: the request had no effect.
     pub fn unavailable(code: &'static str, detail: impl Into<String>, retry_after_secs: u32) -> Self {
         let mut problem = Self::new(StatusCode::SERVICE_UNAVAILABLE, code, detail);

@@ -59,6 +59,12 @@ pub const ALL: &[ProblemCode] = &[
         "Refuse the entry, or let staff check who holds the ticket.",
     ),
     ProblemCode::new(
+        "amount-too-small",
+        &[422],
+        "The total is below the minimum that the payment provider charges. The seats stay held.",
+        "Add seats, or pay in cash at the counter.",
+    ),
+    ProblemCode::new(
         "body-incomplete",
         &[400],
         "The connection ended, or the chunks were malformed, before the whole request body had arrived.",
@@ -561,6 +567,12 @@ pub const ALL: &[ProblemCode] = &[
         &[429],
         "Too many failed attempts, or too many messages requested, for this account or recipient.",
         "Wait `Retry-After` seconds.",
+    ),
+    ProblemCode::new(
+        "too-many-declines",
+        &[429],
+        "The payment provider has declined five payments of this reservation.",
+        "Do not repeat the request. Pay in cash at the counter, or reserve again later.",
     ),
     ProblemCode::new(
         "too-many-messages",

@@ -7,7 +7,8 @@ use std::path::{Path, PathBuf};
 use super::*;
 
 /// The functions of [`crate::Problem`] that take a code.
-const CONSTRUCTORS: [&str; 5] = ["new(", "bad_request(", "conflict(", "unprocessable(", "unavailable("];
+const CONSTRUCTORS: [&str; 6] =
+    ["new(", "bad_request(", "conflict(", "unprocessable(", "too_many(", "unavailable("];
 
 /// The text of every Rust source in the workspace, without tests.
 fn sources() -> BTreeMap<PathBuf, String> {

@@ -175,6 +175,7 @@ impl Show {
                 failed.write(|details| {
                     details.token = None;
                     details.failure = Some(reason.as_str().into());
+                    details.is_declined = *declined;
                     if is_first {
                         details.first = Some(reason.as_str().into());
                     }

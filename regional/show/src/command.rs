@@ -288,6 +288,10 @@ pub enum Refusal {
     OwnOrder,
     /// The payment needs the provider's token for a card or account.
     NoToken,
+    /// The provider has declined too many payments of the reservation, whose hold ends within `hold_secs`.
+    TooManyDeclines {
+        hold_secs: u32,
+    },
     ReservationExpired,
     /// The present state does not allow the command: already paid, canceled, …
     WrongState(&'static str),

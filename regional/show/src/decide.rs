@@ -489,6 +489,9 @@ fn unpaid(show: &Show, id: ReservationId, now: Timestamp) -> Result<WithId<'_, R
     if now >= reservation.expires_at.time() { Err(Refusal::ReservationExpired) } else { Ok(reservation) }
 }
 
+/// Limits how many stolen card numbers can be tested with one reservation.
+const MAX_DECLINES: usize = 5;
+
 fn start_payment(
     show: &Show,
     command: &StartPayment,
@@ -518,6 +521,9 @@ fn start_payment(
     if is_cash || amount == 0 {
         let tickets = new_tickets(show, &reservation.seats, command.chance, now);
         return Ok(vec![started, Event::PaymentCompleted { payment: command.id, tickets }]);
+    }
+    if show.payments_of(&reservation).filter(|payment| payment.is_declined()).count() >= MAX_DECLINES {
+        return Err(Refusal::TooManyDeclines { hold_secs: show.plan.facts.hold_secs });
     }
     Ok(vec![started])
 }

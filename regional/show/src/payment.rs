@@ -88,6 +88,7 @@ pub(super) struct Details {
     /// See [`Payment::reference`].
     pub reference: Option<Box<str>>,
     pub failure: Option<Box<str>>,
+    pub is_declined: bool,
     /// The reason of the first failure.
     pub first: Option<Box<str>>,
     /// See [`Payment::owed`].
@@ -183,6 +184,11 @@ impl Payment {
     /// The reason why the payment failed, or why money is owed.
     pub fn failure(&self) -> Option<&str> {
         self.details.as_ref()?.failure.as_deref()
+    }
+
+    /// Whether the provider has declined the payment, at once or after the customer's action.
+    pub(super) fn is_declined(&self) -> bool {
+        self.details.as_ref().is_some_and(|details| details.is_declined)
     }
 
     pub fn first(&self) -> Option<FirstResult> {

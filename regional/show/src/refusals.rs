@@ -70,6 +70,9 @@ impl From<Refusal> for Problem {
             Refusal::NoToken => {
                 Self::invalid("token", "is required, except for cash and if there is nothing to pay")
             }
+            Refusal::TooManyDeclines { hold_secs } => {
+                Self::too_many("too-many-declines", "too many payments of this reservation were declined", hold_secs)
+            }
             Refusal::ReservationExpired => {
                 Self::conflict("reservation-expired", "the time to pay has expired, and the seats are free again")
             }

@@ -80,6 +80,9 @@ struct NewPayment {
 /// or fails later. A retry with the same key never charges twice.
 ///
 /// If the payment has an `action`, send the customer to its `url`, and refresh the payment when the customer returns.
+///
+/// A total below the provider's minimum gets 422 `amount-too-small`. After five declined payments, a reservation
+/// accepts only cash, and other payments get 429 `too-many-declines`.
 #[utoipa::path(
     post, path = "/v1/reservations/{id}/payments", tag = "payments", operation_id = "create_payment",
     params(("id" = ReservationId, Path), ("Idempotency-Key" = String, Header, description = "Choose a new key for each payment, and send the same key when you retry")),
@@ -213,6 +216,11 @@ fn answer(
             host,
             Problem::new(StatusCode::PAYMENT_REQUIRED, "payment-declined", "the payment was declined")
                 .with("reason", reason)
+                .with("payment_id", payment.id),
+        ),
+        FirstResult::Failed { reason, .. } if &*reason == "amount_too_small" => with_show_headers(
+            host,
+            Problem::unprocessable("amount-too-small", "the total is below the provider's minimum")
                 .with("payment_id", payment.id),
         ),
         _ => {

@@ -37,6 +37,22 @@ async fn after_a_declined_payment_the_customer_can_pay_again() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn after_five_declined_cards_a_reservation_accepts_only_cash() {
+    let office = BoxOffice::open().await;
+    let (customer, employee) = (office.sign_in("customer"), office.sign_in("employee"));
+    let held = customer.reserve("1", &["A1"]).await;
+    // The last request is a retry, which gets its first response.
+    for key in ["2", "3", "4", "5", "6", "6"] {
+        assert_eq!(customer.pay(key, held.id(), DECLINED).await.code(), "payment-declined");
+    }
+    let sixth = customer.pay("7", held.id(), "tok_ok").await;
+    assert_eq!((sixth.status.as_u16(), sixth.code()), (429, "too-many-declines"));
+    assert_eq!(office.provider.totals(), (0, 0));
+    let (path, cash) = (format!("/v1/reservations/{}/payments", held.id()), json!({ "method": "cash" }));
+    assert_eq!(employee.send("POST", &path, "1", cash).await.body["status"], "completed");
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn a_payment_of_unknown_outcome_is_pending_and_a_retry_settles_it() {
     let office = BoxOffice::open().await;
     let customer = office.sign_in("customer");

@@ -9,7 +9,7 @@ const PAGE: &str = include_str!("../../../../docs/selling.md");
 
 /// The number of refusals. A new one compiles only after it gets a number in [`kind`], and the test fails
 /// until [`story`] reaches it.
-const KINDS: usize = 27;
+const KINDS: usize = 28;
 
 fn kind(refusal: &Refusal) -> usize {
     match refusal {
@@ -40,6 +40,7 @@ fn kind(refusal: &Refusal) -> usize {
         Refusal::KeyReused => 24,
         Refusal::OwnOrder => 25,
         Refusal::NoToken => 26,
+        Refusal::TooManyDeclines { .. } => 27,
     }
 }
 
@@ -164,6 +165,16 @@ fn story() -> Vec<Refusal> {
         (late.cancel(bought.0, None, false), ())
     };
     no(late);
+
+    // Declines after 3-D Secure count too, and other failures do not.
+    let mut tested = Stage::new();
+    let held = tested.reserve(ada, &["A3"]).unwrap();
+    for declined in [false, true, true, true, true, true] {
+        let payment = tested.start_payment(held, Method::Card).unwrap();
+        tested.settle(payment, Outcome::Pending);
+        tested.settle(payment, Outcome::Failed { reason: "no".into(), declined });
+    }
+    no(tested.start_payment(held, Method::Card).map(|_| ()));
     seen
 }
 

@@ -101,7 +101,7 @@ impl Client {
 /// Uses only the codes of an error, because its message can quote parameters.
 fn classify(status: StatusCode, headers: &HeaderMap, body: &[u8]) -> ProviderError {
     let body: serde_json::Value = serde_json::from_slice(body).unwrap_or_default();
-    let code = ["decline_code", "code", "type"].iter().find_map(|field| body["error"][field].as_str());
+    let code = ["code", "type"].iter().find_map(|field| body["error"][field].as_str());
     match (error_of(status, headers), code) {
         (Some(ProviderError::Refused(_)), Some("rate_limit")) => ProviderError::Busy(BUSY_PAUSE),
         (Some(ProviderError::Refused(_)), Some(code))

@@ -35,6 +35,16 @@ struct PaymentError {
     decline_code: Option<String>,
 }
 
+/// Customers read the reason of a decline. These codes would tell a thief what is known about a card.
+const CONCEALED: &[&str] = &["fraudulent", "lost_card", "merchant_blacklist", "pickup_card", "stolen_card"];
+
+impl PaymentError {
+    fn reason(self) -> Option<String> {
+        let code = self.decline_code.or(self.code)?;
+        Some(if CONCEALED.contains(&code.as_str()) { "generic_decline".into() } else { code })
+    }
+}
+
 #[derive(Deserialize)]
 struct NextAction {
     redirect_to_url: Option<Redirect>,
@@ -50,9 +60,7 @@ impl Intent {
     pub fn charge(self, id: PaymentId) -> Option<Charge> {
         let (status, reason) = match (&*self.status, self.last_payment_error) {
             ("requires_confirmation", _) | ("requires_payment_method", None) => return None,
-            ("requires_payment_method", Some(error)) => {
-                (ChargeStatus::Declined, error.decline_code.or(error.code))
-            }
+            ("requires_payment_method", Some(error)) => (ChargeStatus::Declined, error.reason()),
             ("succeeded", _) => (ChargeStatus::Succeeded, None),
             ("canceled", _) => (ChargeStatus::Canceled, None),
             _ => (ChargeStatus::Pending, None),
@@ -121,4 +129,17 @@ pub struct EventData {
 pub struct EventObject {
     pub charge: Option<String>,
     pub metadata: Option<Metadata>,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_decline_does_not_reveal_that_a_card_is_reported_as_stolen() {
+        for (code, shown) in [("stolen_card", "generic_decline"), ("expired_card", "expired_card")] {
+            let error = PaymentError { code: Some("card_declined".into()), decline_code: Some(code.into()) };
+            assert_eq!(error.reason().as_deref(), Some(shown));
+        }
+    }
 }

@@ -168,6 +168,19 @@ async fn a_card_is_charged_once_whichever_call_fails() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn invalid_payments_are_rejected_with_their_cause() {
+    let Some(mut shop) = Shop::open().await else { return };
+    shop.office.show = show_with(&shop.office.region.app.engine, |facts| {
+        facts.prices.iter_mut().for_each(|line| line.amount = 49);
+    })
+    .await;
+    let order = shop.order("A1").await;
+    let small = order.pay(VISA).await;
+    assert_eq!((small.status.as_u16(), small.code()), (422, "amount-too-small"));
+    shop.assert_totals(0, 0).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn the_journal_decides_between_a_reference_and_a_cancellation() {
     let Some(shop) = Shop::open().await else { return };
     let (order, app, show) = (shop.order("A1").await, &shop.office.region.app, shop.office.show);

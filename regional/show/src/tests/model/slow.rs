@@ -69,6 +69,7 @@ pub struct Paying {
     told: bool,
     dispute: Option<Dispute>,
     is_prepared: bool,
+    is_declined: bool,
     settled_at: Option<Timestamp>,
     /// The money that the provider refused to refund.
     owed: i64,
@@ -276,6 +277,10 @@ impl Slow {
                 let total = booking.map_or(0, |b| b.seats.iter().map(|line| line.2).sum::<i64>());
                 if !is_cash && total > 0 && start.token.is_none() {
                     reasons.refusals.push(Refusal::NoToken);
+                }
+                let declines = self.payments.values().filter(|p| p.of == start.reservation && p.is_declined);
+                if !is_cash && total > 0 && declines.count() >= 5 {
+                    reasons.refusals.push(Refusal::TooManyDeclines { hold_secs: self.facts.hold_secs });
                 }
             }
             Command::SettlePayment { payment, outcome, .. } => match self.payments.get(payment) {
@@ -1016,6 +1021,7 @@ impl Slow {
                     told: false,
                     dispute: None,
                     is_prepared: false,
+                    is_declined: false,
                     settled_at: None,
                     owed: 0,
                     refunded_manually: 0,
@@ -1260,6 +1266,7 @@ impl Slow {
             Outcome::NotPrepared { .. } | Outcome::Failed { .. } => {
                 let paying = self.payments.get_mut(&id).unwrap();
                 paying.money = Money::Failed;
+                paying.is_declined = matches!(outcome, Outcome::Failed { declined: true, .. });
                 paying.told = true;
                 paying.settled_at = Some(now);
             }
