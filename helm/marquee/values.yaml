@@ -77,6 +77,8 @@ payments:
   #   main: { existingSecret: stripe-main }
   #   north: { existingSecret: stripe-north, cinemas: [cin_…] }
   stripeAccounts: {}
+  # The origins to which Stripe may redirect customers, the same in all regions. Required with live keys.
+  returnOrigins: []
 
 # role global: creates this admin if there is none. With an empty username, no admin is created.
 bootstrapAdmin:

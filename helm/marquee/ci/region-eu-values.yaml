@@ -17,6 +17,7 @@ payments:
   providerUrl: https://payments.example/v1
   timeoutMs: 3000
   existingSecret: eu-payments
+  returnOrigins: [https://tickets.example]
   stripeAccounts:
     main: { existingSecret: stripe-main }
     north: { existingSecret: stripe-north, cinemas: [cin_06gvh7euohpghdtdfvp91hqd08] }

@@ -86,6 +86,7 @@ listen = "0.0.0.0:8081"
 [payments]
 provider_url = {{ .Values.payments.providerUrl | toJson }}
 timeout_ms = {{ int .Values.payments.timeoutMs }}
+stripe.return_origins = {{ .Values.payments.returnOrigins | toJson }}
 {{- end -}}
 
 {{- define "marquee.config.raft" -}}

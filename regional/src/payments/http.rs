@@ -116,6 +116,11 @@ async fn pay(
         )
         .into());
     }
+    if let (Some(stripe), Some(url)) = (app.provider.as_stripe(), &body.return_url)
+        && !stripe.may_return_to(url)
+    {
+        return Err(Problem::invalid("return_url", "must have an origin that the operator allows").into());
+    }
     load_authorized(&app, &authorized, id).await?;
     // Cash requires a role; owning the reservation is not enough, because the money goes into the cinema's cash
     // drawer.

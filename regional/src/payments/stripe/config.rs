@@ -12,6 +12,9 @@ pub struct StripeConfig {
     pub api_url: String,
     /// After this time the outcome of a call is unknown. Card networks need seconds.
     pub timeout_ms: u64,
+    /// The origins that a `return_url` may have. Otherwise anyone could create a page at Stripe that has the company's
+    /// name and links to their own site. Empty, only with test keys: all.
+    pub return_origins: Vec<String>,
     /// One account for each company. Journals contain the names, so a name must not change.
     pub accounts: BTreeMap<String, Account>,
 }
@@ -40,8 +43,17 @@ impl Account {
 
 impl Default for StripeConfig {
     fn default() -> Self {
-        Self { api_url: "https://api.stripe.com".into(), timeout_ms: 8_000, accounts: BTreeMap::new() }
+        Self {
+            api_url: "https://api.stripe.com".into(),
+            timeout_ms: 8_000,
+            return_origins: Vec::new(),
+            accounts: BTreeMap::new(),
+        }
     }
+}
+
+fn origin_of(url: &str) -> Option<String> {
+    reqwest::Url::parse(url).ok().map(|url| url.origin().ascii_serialization())
 }
 
 impl StripeConfig {
@@ -61,6 +73,14 @@ impl StripeConfig {
         let has_live = self.accounts.values().any(|account| account.has_mode("live"));
         if has_live && !self.api_url.starts_with("https://") {
             problems.push("`payments.stripe.api_url` must use https with a live key".into());
+        }
+        if has_live && self.return_origins.is_empty() {
+            problems.push("`payments.stripe.return_origins` is required with a live key".into());
+        }
+        if self.return_origins.iter().any(|origin| origin_of(origin).as_ref() != Some(origin)) {
+            problems.push(
+                "`payments.stripe.return_origins` must have the form https://host, without a path".into(),
+            );
         }
         if self.accounts.values().filter(|account| account.cinemas.is_empty()).count() > 1 {
             problems.push("only one of `payments.stripe.accounts` may lack `cinemas`".into());
@@ -101,7 +121,9 @@ mod tests {
         let live = json!({ "secret_key": "rk_live_1", "webhook_secret": "whsec_1", "cinemas": [cinema] });
         for (settings, expected) in [
             (json!({ "accounts": { "a": test } }), ""),
-            (json!({ "accounts": { "a": live } }), ""),
+            (json!({ "accounts": { "a": live }, "return_origins": ["https://a.example"] }), ""),
+            (json!({ "accounts": { "a": live }, "return_origins": ["https://a.example/"] }), "path"),
+            (json!({ "accounts": { "a": live } }), "return_origins"),
             (json!({ "accounts": { "a/b": test } }), "the name"),
             (json!({ "accounts": { "a": test, "b": test } }), "only one"),
             (json!({ "accounts": { "a": test, "b": live } }), "mixed"),

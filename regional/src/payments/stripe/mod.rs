@@ -63,6 +63,13 @@ impl Stripe {
         Ok(Self { config: config.clone(), clients })
     }
 
+    /// Compares the text, because Stripe and browsers may parse an unusual URL differently.
+    pub(super) fn may_return_to(&self, url: &str) -> bool {
+        let origins = &self.config.return_origins;
+        let mut rests = origins.iter().filter_map(|origin| url.strip_prefix(origin.as_str()));
+        origins.is_empty() || rests.any(|rest| rest.is_empty() || rest.starts_with(['/', '?', '#']))
+    }
+
     /// Creates the payment at Stripe without moving money, and returns its reference.
     pub(super) async fn prepare(&self, sale: &Sale, means: Means<'_>) -> Result<String, ProviderError> {
         let account = self.config.account_of(sale.cinema);

@@ -42,6 +42,7 @@ impl Shop {
         let config = json!({
             "api_url": format!("http://127.0.0.1:{}", port.expect("the test server did not start")),
             "timeout_ms": 60_000,
+            "return_origins": ["https://shop.example"],
             "accounts": {
                 "main": { "secret_key": "sk_test_main", "webhook_secret": "whsec_main" },
                 "north": { "secret_key": "sk_test_north", "cinemas": [show::testing::facts().cinema] },
@@ -175,6 +176,10 @@ async fn invalid_payments_are_rejected_with_their_cause() {
     })
     .await;
     let order = shop.order("A1").await;
+    for url in ["http://shop.example/", "https://shop.example.test/", "https://shop.example@other.test/"] {
+        let body = json!({ "method": "online", "token": HOSTED_PAGE, "return_url": url });
+        assert_eq!(order.post("payments", body).await.fields(), ["return_url"], "{url}");
+    }
     let small = order.pay(VISA).await;
     assert_eq!((small.status.as_u16(), small.code()), (422, "amount-too-small"));
     shop.assert_totals(0, 0).await;
