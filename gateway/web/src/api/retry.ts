@@ -27,7 +27,7 @@ export function waitSeconds(
 
 function isTemporary({ status, code }: Problem, repeatable: Repeatable): boolean {
   // Rejected before processing.
-  if (code === 'overloaded' || (status === 429 && !['too-many-attempts', 'too-many-declines'].includes(code))) return true;
+  if (code === 'overloaded' || (status === 429 && code !== 'too-many-attempts')) return true;
   if (repeatable === 'once') return false;
   return status === 0 || status === 502 || status === 503 || status === 504 || code === 'idempotency-key-in-flight';
 }

@@ -34,6 +34,7 @@ export function Pay({ reservation: { id, total }, isTest, hasFailed, onPaid }: P
     if (payment.action) location.href = payment.action.url;
     else await onPaid();
   });
+  const refusal = Object.entries(text.paymentProblems).find(([code]) => code === problem?.code)?.[1];
   return (
     <form class="pay-form" onSubmit={run}>
       {isTest ? (
@@ -55,7 +56,13 @@ export function Pay({ reservation: { id, total }, isTest, hasFailed, onPaid }: P
           {text.paymentFailed}
         </p>
       )}
-      <ProblemNote problem={problem} />
+      {refusal ? (
+        <p class="notice bad" role="alert">
+          {refusal}
+        </p>
+      ) : (
+        <ProblemNote problem={problem} />
+      )}
       <Button type="submit" primary busy={busy}>
         {text.pay(money(total))}
       </Button>

@@ -35,6 +35,10 @@ export const booking: typeof en = {
   action: 'Sie können sie fortsetzen oder unten neu bezahlen. Eine neue Zahlung bricht diese ab.',
   continuePayment: 'Zahlung fortsetzen',
   paymentFailed: 'Die letzte Zahlung wurde nicht abgeschlossen und nichts abgebucht. Bitte versuchen Sie es erneut.',
+  paymentProblems: {
+    'too-many-declines': 'Zu viele Karten wurden abgelehnt. Bitte buchen Sie später erneut.',
+    'amount-too-small': 'Dieser Betrag ist für eine Kartenzahlung zu klein.',
+  },
   pendingTitle: 'Ihre Zahlung wird bearbeitet',
   pending:
     'Bitte zahlen Sie nicht noch einmal. Ihre Plätze bleiben reserviert, und die Tickets erscheinen hier, sobald Ihre Bank geantwortet hat.',

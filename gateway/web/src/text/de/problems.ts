@@ -23,8 +23,6 @@ export const problems: typeof en = {
     'payment-under-way': 'Eine Zahlung für diese Plätze wird gerade bearbeitet. Bitte zahlen Sie nicht noch einmal.',
     'payment-declined':
       'Die Karte wurde abgelehnt. Sie haben nichts bezahlt; bitte versuchen Sie es mit einer anderen.',
-    'too-many-declines': 'Zu viele Karten wurden abgelehnt. Bitte buchen Sie später erneut.',
-    'amount-too-small': 'Dieser Betrag ist für eine Kartenzahlung zu klein.',
     'refund-window-closed': 'Diese Tickets können nicht mehr zurückgegeben werden.',
     'show-archived': 'Diese Vorstellung ist länger her. Einzelheiten dazu gibt es hier nicht mehr.',
     'wrong-state': 'Das ist nicht mehr möglich. Bitte laden Sie die Seite neu.',

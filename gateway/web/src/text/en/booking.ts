@@ -36,6 +36,10 @@ export const booking = {
   action: 'You can continue it, or start a new payment below. A new payment cancels this one.',
   continuePayment: 'Continue the payment',
   paymentFailed: 'The last payment was not completed, and nothing was charged. Please try again.',
+  paymentProblems: {
+    'too-many-declines': 'Too many cards were declined. Please book again later.',
+    'amount-too-small': 'This amount is too small to pay by card.',
+  },
   pendingTitle: 'Your payment is being processed',
   pending:
     'Please do not pay again. Your seats stay held, and this page shows the tickets as soon as your bank has answered.',

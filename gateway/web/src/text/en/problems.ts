@@ -23,8 +23,6 @@ export const problems = {
     'reservation-expired': 'The time to pay is over and the seats are free again.',
     'payment-under-way': 'A payment for these seats is being processed. Please do not pay again.',
     'payment-declined': 'The card was declined. You have not paid anything; please try another card.',
-    'too-many-declines': 'Too many cards were declined. Please book again later.',
-    'amount-too-small': 'This amount is too small to pay by card.',
     'refund-window-closed': 'These tickets can no longer be returned.',
     'show-archived': 'This show was a while ago. Its details are no longer kept here.',
     'wrong-state': 'This is no longer possible. Please reload the page.',
