@@ -267,6 +267,8 @@ impl Show {
             }
             Event::SeatsMoved { reservation, moves, .. } => {
                 let slot = self.slot(*reservation)?;
+                let count = &mut self.reservations[slot].moves;
+                *count = count.saturating_add(1);
                 moves.iter().try_for_each(|moved| self.move_seat(slot, moved))
             }
             Event::ConfirmationRequested { reservation, contact } => {
@@ -587,6 +589,7 @@ impl Reservation {
             origin: origin.map(|origin| origin.0.to_ne_bytes()),
             payments: None,
             tickets: ThinVec::new(),
+            moves: 0,
             waivers: waivers(waived, group),
         })
     }

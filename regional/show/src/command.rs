@@ -91,7 +91,7 @@ pub struct ChangeShow {
     pub max_seats_per_customer: Option<Option<u32>>,
 }
 
-/// Moves a paid customer to other free seats. Only staff may do this.
+/// Moves a paid customer to other free seats.
 #[derive(Clone, Debug)]
 pub struct MoveSeats {
     pub reservation: ReservationId,
@@ -100,6 +100,8 @@ pub struct MoveSeats {
     pub reason: String,
     /// Whether the old seats are taken off sale, for the same reason.
     pub blocks_old: bool,
+    /// A correction by staff. Otherwise the rules for customers apply, and `reason` and `blocks_old` have no effect.
+    pub by_staff: bool,
     /// Generates the ids of the new tickets.
     pub chance: u32,
 }

@@ -2,13 +2,13 @@
 //! seat limit, the seats of a paid customer, and a customer's address.
 
 use common::{ReservationId, TicketId, UserId};
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 
 use super::command::{ChangeShow, MoveSeats, Refusal};
 use super::contact::Contact;
-use super::decide::{chosen, is_same, no_companion_alone};
+use super::decide::{chosen, is_same, no_companion_alone, no_single_gaps, on_sale};
 use super::event::{CorrectableFacts, Created, Event, FactsCorrection, SeatMove};
-use super::state::{Reservation, ReservationStatus, Show, ShowStatus, TicketStatus};
+use super::state::{Line, Reservation, ReservationStatus, Show, ShowStatus, TicketStatus};
 
 impl CorrectableFacts {
     /// The fields that differ from the show's, with the show's values. `None` if there are none.
@@ -78,9 +78,8 @@ pub(super) fn kept_price(show: &Show, own: Option<ReservationId>, seat: u32, cat
     (show.category(line.category) == category).then_some(line.amount)
 }
 
-/// Replaces seats of a paid reservation by free ones of any type. No difference in price is charged or refunded, and the
-/// new ticket of a person who has been admitted counts as admitted. The rule against single gaps does not apply. Staff
-/// cannot give themselves better seats.
+/// Replaces seats of a paid reservation by free ones. No money is charged or refunded, so customers can choose only seats
+/// of the same price. Staff can choose any, except for themselves, and can also move a person who has been admitted.
 pub(super) fn move_seats(
     show: &Show,
     command: &MoveSeats,
@@ -98,7 +97,9 @@ pub(super) fn move_seats(
         }
         _ => return Err(ended(&reservation)),
     }
-    if is_same(by, reservation.customer) {
+    if !command.by_staff {
+        customer_may_move(show, &reservation, now)?;
+    } else if is_same(by, reservation.customer) {
         return Err(Refusal::OwnOrder);
     }
     let (old, new): (Vec<String>, Vec<String>) = command.moves.iter().cloned().unzip();
@@ -106,6 +107,9 @@ pub(super) fn move_seats(
     let new = free_seats(show, &new)?;
     let mut moves = Vec::with_capacity(lines.len());
     for (n, (line, to)) in (0..).zip(lines.into_iter().zip(new)) {
+        if !command.by_staff {
+            same_price(show, line, to)?;
+        }
         let is_valid = |status| matches!(status, TicketStatus::Valid | TicketStatus::Admitted);
         let void = reservation.tickets().find(|ticket| ticket.seat == line.seat && is_valid(ticket.status));
         let void = void.ok_or(Refusal::WrongState("a seat has no valid ticket"))?.id;
@@ -116,12 +120,49 @@ pub(super) fn move_seats(
     let kept = reservation.value().seats.iter().map(|line| line.seat).filter(|seat| !from.contains(seat));
     let after: Vec<u32> = kept.chain(moves.iter().map(|moved| moved.to)).collect();
     no_companion_alone(show, &after)?;
+    if !command.by_staff {
+        no_single_gaps(show, after, Some(reservation.id))?;
+        return Ok(vec![Event::SeatsMoved { reservation: reservation.id, moves, reason: String::new() }]);
+    }
     let reason = command.reason.clone();
     let mut events = vec![Event::SeatsMoved { reservation: reservation.id, moves, reason: reason.clone() }];
     if command.blocks_old {
         events.push(Event::Blocked { seats: from, reason });
     }
     Ok(events)
+}
+
+/// Each move sends a mail, issues tickets and extends the journal.
+const MAX_MOVES: u8 = 3;
+/// A scanner without a network accepts both the old and the new ticket if it loaded its list before the move. So
+/// customers cannot move during this time before the start, in which cinemas admit visitors.
+const ADMISSION_PERIOD: SignedDuration = SignedDuration::from_hours(1);
+
+fn customer_may_move(show: &Show, reservation: &Reservation, now: Timestamp) -> Result<(), Refusal> {
+    on_sale(show, now)?;
+    if show.starts_at.duration_since(now) < ADMISSION_PERIOD {
+        return Err(Refusal::WrongState("the show begins soon; only staff can change seats now"));
+    }
+    // Replaced tickets count too: a scanner that was offline may have admitted one.
+    if reservation.tickets.iter().any(|ticket| ticket.passages > 0) {
+        return Err(Refusal::WrongState("a ticket of it was used"));
+    }
+    if show.payments_of(reservation).any(|payment| payment.is_disputed()) {
+        return Err(Refusal::WrongState("the payment is disputed"));
+    }
+    if reservation.moves >= MAX_MOVES {
+        return Err(Refusal::WrongState("the seats were changed too often; ask the cinema"));
+    }
+    Ok(())
+}
+
+/// Compares both seats in the present price list. With the amount paid, new prices would rule out even the next seat.
+fn same_price(show: &Show, line: &Line, to: u32) -> Result<(), Refusal> {
+    let price = |seat: u32| show.plan.price(seat, show.category(line.category));
+    if price(to).is_none() || price(to) != price(line.seat) {
+        return Err(Refusal::WrongState("a new seat has another price; cancel the ticket and book again"));
+    }
+    Ok(())
 }
 
 /// The indices of seats that are all free and named once.

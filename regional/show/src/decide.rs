@@ -140,7 +140,7 @@ fn reserve(
             }
         }),
         (Rule::SingleSeatGap, &|| match command.wish {
-            Wish::Seats(_) => no_single_gaps(show, &seats, None),
+            Wish::Seats(_) => no_single_gaps(show, seats.iter().map(|line| line.seat), None),
             // The search leaves a single free seat only if it has no alternative.
             Wish::Best { .. } => Ok(()),
         }),
@@ -297,7 +297,7 @@ fn change_seats(
             limited(&|| within_share_of_hall(show, customer, origin, now))?;
             no_barred_seats(show, &seats, origin, now)
         }),
-        (Rule::SingleSeatGap, &|| no_single_gaps(show, &seats, Some(reservation.id))),
+        (Rule::SingleSeatGap, &|| no_single_gaps(show, indices(&seats), Some(reservation.id))),
     ];
     let waived = held_to(checks, acts_as_staff(command.by_staff, by, customer))?;
     let was = by.filter(|_| !is_same(by, customer)).map(|_| numbers(&reservation.seats));
@@ -353,12 +353,16 @@ fn best(
 }
 
 /// If the show has the rule against single gaps, refuses seats that would leave one free seat between taken
-/// ones. Seats held by the reservation `own` count as free.
-fn no_single_gaps(show: &Show, lines: &[SeatLine], own: Option<ReservationId>) -> Result<(), Refusal> {
+/// ones. The present seats of the reservation `own` count as free.
+pub(super) fn no_single_gaps(
+    show: &Show,
+    seats: impl IntoIterator<Item = u32>,
+    own: Option<ReservationId>,
+) -> Result<(), Refusal> {
     if !show.plan.facts.single_gap_rule {
         return Ok(());
     }
-    let taken: BTreeSet<u32> = lines.iter().map(|line| line.seat).collect();
+    let taken: BTreeSet<u32> = seats.into_iter().collect();
     let name = |seat: u32| show.plan.place(seat).name.to_owned();
     let gaps: Vec<String> = new_single_gaps(show, &taken, own).into_iter().map(name).collect();
     if gaps.is_empty() { Ok(()) } else { Err(Refusal::SingleSeatGap(gaps)) }
@@ -384,8 +388,8 @@ pub(super) fn no_companion_alone(show: &Show, seats: &[u32]) -> Result<(), Refus
 fn new_single_gaps(show: &Show, taken: &BTreeSet<u32>, own: Option<ReservationId>) -> Vec<u32> {
     let free = |seat: u32| match show.seat_state(seat) {
         SeatState::Free => true,
-        SeatState::Held(by) => Some(by) == own,
-        SeatState::Sold(_) | SeatState::Blocked => false,
+        SeatState::Held(by) | SeatState::Sold(by) => Some(by) == own,
+        SeatState::Blocked => false,
     };
     let gap = |seat: u32| {
         free(seat)
@@ -408,7 +412,7 @@ fn free_run(show: &Show, seat: u32, free: &impl Fn(u32) -> bool) -> Vec<u32> {
     towards(0).chain([seat]).chain(towards(1)).collect()
 }
 
-fn on_sale(show: &Show, now: Timestamp) -> Result<(), Refusal> {
+pub(super) fn on_sale(show: &Show, now: Timestamp) -> Result<(), Refusal> {
     if show.status == ShowStatus::Canceled {
         return Err(Refusal::NotOnSale("the show is canceled"));
     }
@@ -679,8 +683,7 @@ fn refund(
         PaymentStatus::Failed => return Err(Refusal::WrongState("the payment failed; nothing was charged")),
         PaymentStatus::Refunded => return Err(Refusal::RefundTooLarge { remainder: 0 }),
     }
-    // The bank returns the money, or may still do so.
-    if matches!(payment.dispute_status(), Some(DisputeStatus::Open | DisputeStatus::Lost)) {
+    if payment.is_disputed() {
         return Err(Refusal::WrongState("the payment is disputed"));
     }
     let remainder = payment.refundable();

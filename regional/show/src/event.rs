@@ -241,7 +241,7 @@ written_and_read! {
             #[serde(default, skip_serializing_if = "Option::is_none")]
             was: Option<u32>,
         },
-        /// Staff moved a paid customer to other seats, at the price of the old ones.
+        /// A paid reservation got other seats, at the price of the old ones. Only staff state a reason.
         SeatsMoved {
             reservation: ReservationId,
             moves: Vec<SeatMove>,

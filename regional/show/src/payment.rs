@@ -166,6 +166,11 @@ impl Payment {
         self.dispute().map(|dispute| dispute.status)
     }
 
+    /// Whether the bank has returned the money after a dispute, or may still do so.
+    pub(super) fn is_disputed(&self) -> bool {
+        matches!(self.dispute_status(), Some(DisputeStatus::Open | DisputeStatus::Lost))
+    }
+
     /// The part of `refunded` that the provider knows.
     pub fn refunded_by_provider(&self) -> i64 {
         self.refunded.saturating_sub(self.details.as_ref().map_or(0, |details| details.refunded_manually))

@@ -134,6 +134,8 @@ pub struct Reservation {
     /// The first payment; each payment refers to the next. [`Show::payments_of`] returns all.
     pub(super) payments: Option<Slot>,
     pub(super) tickets: ThinVec<Ticket>,
+    /// How often it got other seats after the payment.
+    pub(super) moves: u8,
     /// The rules that staff waived for this reservation.
     pub waivers: ThinVec<Waiver>,
 }
@@ -155,7 +157,7 @@ pub struct Waiver {
 }
 
 impl<'a> WithId<'a, Reservation> {
-    /// In the order of the seats; then those that replaced others when staff moved the customer.
+    /// In the order of the seats; then those that replaced others when the customer got other seats.
     pub fn tickets(self) -> impl Iterator<Item = WithId<'a, Ticket>> {
         self.value().tickets.iter().map(move |ticket| WithId::within(self.id.show(), ticket))
     }

@@ -206,7 +206,14 @@ impl World {
                 let (blocks_old, chance) = (self.chance.chance(300), self.chance32());
                 let moves = vec![(from, to)];
                 let reason = "broken".into();
-                Command::MoveSeats(MoveSeats { reservation, moves, reason, blocks_old, chance })
+                Command::MoveSeats(MoveSeats {
+                    reservation,
+                    moves,
+                    reason,
+                    blocks_old,
+                    by_staff: true,
+                    chance,
+                })
             }
         })
     }

@@ -65,7 +65,7 @@ fn audit_fields(show: &Show, group: &CommandRecord, event: &Event) -> Option<Aud
             let value = |limit: &Option<u32>| json!({ "max_seats_per_customer": limit });
             ("show.seat_limit", id, Some(value(was)), Some(value(limit)))
         }
-        Event::SeatsMoved { reservation, moves, reason } => {
+        Event::SeatsMoved { reservation, moves, reason } if !is_own(show, group, *reservation) => {
             let (from, to): (Vec<u32>, Vec<u32>) = moves.iter().map(|moved| (moved.from, moved.to)).unzip();
             let after = json!({ "seats": names(&to), "reason": plain(reason) });
             ("reservation.move", reservation.to_string(), Some(json!({ "seats": names(&from) })), Some(after))

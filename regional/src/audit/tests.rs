@@ -296,6 +296,7 @@ fn staff_actions_on_a_show_are_audited_and_customer_actions_are_not() {
                 moves: vec![("A4".into(), "B4".into())],
                 reason: "broken".into(),
                 blocks_old: false,
+                by_staff: true,
                 chance: 9,
             }),
             "reservation.move",
@@ -366,6 +367,32 @@ fn staff_actions_on_a_show_are_audited_and_customer_actions_are_not() {
     assert_eq!((waived_lines[0].action, &waived_lines[0].target), ("reservation.waive", &waived.to_string()));
     assert_eq!(waived_lines[0].after.as_ref().unwrap()["waived"], json!(["seat-limit"]));
     assert!(!format!("{waived_lines:?}").contains("example.org"));
+}
+
+#[test]
+fn a_move_is_audited_unless_the_customer_made_it() {
+    let (customer, other) = (UserId::new(), UserId::new());
+    let mut stage = Stage::new();
+    let (reservation, _) = stage.buy(customer, &["B1"]);
+    for (by, from, to) in [(customer, "B1", "B2"), (other, "B2", "B3")] {
+        let (moves, reason, chance) = (vec![(from.to_owned(), to.to_owned())], String::new(), stage.chance());
+        let command = Command::MoveSeats(MoveSeats {
+            reservation,
+            moves,
+            reason,
+            blocks_old: false,
+            by_staff: false,
+            chance,
+        });
+        let decision =
+            stage.ask(CommandRequest { command, by: Some(by), key: None, trace: None, from: None });
+        assert!(matches!(decision, Decision::Do(_)), "{decision:?}");
+    }
+    let entries = (1..).zip(&stage.journal);
+    let audited = entries.flat_map(|(seq, groups)| relevant_records(seq, groups, false).collect::<Vec<_>>());
+    let actors: Vec<_> =
+        audited.flat_map(|audited| lines(&stage.show, &audited)).map(|line| line.actor).collect();
+    assert_eq!(actors, [Some(other)]);
 }
 
 #[test]

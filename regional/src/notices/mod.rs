@@ -171,7 +171,9 @@ fn notice(
     meant: impl Fn(&Ticket) -> bool,
 ) -> Option<Notice> {
     let facts = &show.plan.facts;
-    let tickets = reservation.tickets().filter(|ticket| meant(ticket));
+    // A customer who moved back to an earlier seat has two tickets for it.
+    let mut seen = std::collections::BTreeSet::new();
+    let tickets = reservation.tickets().filter(|ticket| meant(ticket) && seen.insert(ticket.seat));
     let seats: Vec<String> = tickets.map(|ticket| show.plan.place(ticket.seat).name.to_owned()).collect();
     if seats.is_empty() {
         return None;

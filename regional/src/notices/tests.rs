@@ -142,7 +142,14 @@ fn corrections_of_a_paid_order_create_notices_for_its_customer() {
     stage.start_payment(reservation, Method::Cash).unwrap();
     let moves = vec![("B4".into(), "A4".into())];
     let reason = "broken".into();
-    stage.tell(Command::MoveSeats(MoveSeats { reservation, moves, reason, blocks_old: true, chance: 9 }));
+    stage.tell(Command::MoveSeats(MoveSeats {
+        reservation,
+        moves,
+        reason,
+        blocks_old: true,
+        by_staff: true,
+        chance: 9,
+    }));
     let new = Contact::new([8; 6], b"new");
     stage.tell(Command::RequestConfirmation { reservation, contact: Some(new.clone()) });
     let all = derive_notices(&stage, true);

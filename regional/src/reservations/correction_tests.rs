@@ -1,4 +1,4 @@
-//! Staff move a paid customer to another seat, and correct a mistyped address.
+//! A paid customer gets another seat, and staff correct a mistyped address.
 
 use serde_json::{Value, json};
 use tokio_util::sync::CancellationToken;
@@ -42,6 +42,32 @@ async fn staff_move_a_paid_customer_to_another_seat() {
     let unpaid = ann.reserve("3", &["B3"]).await;
     let target = format!("/v1/reservations/{}/moves", unpaid.id());
     assert_eq!(staff.send("POST", &target, "e", moves("B3", "B4")).await.code(), "wrong-state");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn customers_change_their_own_paid_seats() {
+    let office = BoxOffice::open().await;
+    let change = |from: &str, to: &str| json!({"moves": [{"from": from, "to": to}]});
+    let (ann, bob) = (office.sign_in("customer"), office.sign_in("customer"));
+    let target = format!("{}/moves", ann.buy(&["A1"]).await);
+    assert_eq!(bob.send("POST", &target, "1", change("A1", "A2")).await.status, 404);
+    assert_eq!(office.sign_in("partner").send("POST", &target, "1", change("A1", "A2")).await.status, 404);
+    let blocking = json!({"moves": [{"from": "A1", "to": "A2"}], "block_old": true});
+    assert_eq!(ann.send("POST", &target, "1", blocking).await.status, 403);
+
+    let moved = ann.send("POST", &target, "2", change("A1", "A2")).await;
+    assert_eq!(moved.status, 200, "{}", moved.body);
+    assert_eq!(moved.body["seats"][0]["seat"], "A2");
+    assert_eq!(moved.body["tickets"][0]["status"], "canceled");
+    assert!(ann.send("POST", &target, "2", change("A1", "A2")).await.is_replayed());
+    assert_eq!(bob.reserve("2", &["A1"]).await.status, 201);
+
+    // Staff need a reason for the orders of others, and are customers in their own.
+    let staff = office.sign_in("employee");
+    assert_eq!(staff.send("POST", &target, "1", change("A2", "A3")).await.code(), "invalid-request");
+    let own = format!("{}/moves", staff.buy(&["B1"]).await);
+    assert_eq!(staff.send("POST", &own, "2", moves("B1", "B2")).await.status, 403);
+    assert_eq!(staff.send("POST", &own, "3", change("B1", "B2")).await.status, 200);
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -1,4 +1,4 @@
-//! Corrections by staff: a paid customer gets other seats, and a mistyped mail address is corrected.
+//! Corrections: a paid customer gets other seats, and staff correct a mistyped mail address.
 
 use std::time::Duration;
 
@@ -12,10 +12,10 @@ use common::proto::notices::{ConfirmationReply, ConfirmationRequest, Refusal};
 use common::{Problem, ReservationId};
 use http::StatusCode;
 use serde::{Deserialize, Serialize};
-use show::{Command, Contact, ContactDigest, MoveSeats, WithId, check_confirmation};
+use show::{Command, Contact, ContactDigest, MoveSeats, WithId, acts_as_staff, check_confirmation};
 use utoipa::ToSchema;
 
-use super::http::respond_with_state;
+use super::http::{load_authorized, respond_with_state};
 use super::requests::contact;
 use super::view::ReservationView;
 use crate::app::App;
@@ -33,10 +33,10 @@ const PATIENCE: Duration = Duration::from_secs(5);
 pub struct NewSeatMoves {
     #[schema(min_items = 1, max_items = 100)]
     moves: Vec<SeatReplacement>,
-    /// Recorded in the audit log. It must not name a person.
+    /// Only for staff, who must state it. Recorded in the audit log. It must not name a person.
     #[schema(min_length = 1, max_length = 200, example = "broken seat")]
-    reason: String,
-    /// Whether the old seats are taken off sale, for the same reason. `true` if absent.
+    reason: Option<String>,
+    /// Only for staff: whether the old seats are taken off sale, for the same reason. `true` if absent.
     block_old: Option<bool>,
 }
 
@@ -53,8 +53,12 @@ struct SeatReplacement {
 
 /// Move a paid customer to other seats
 ///
-/// The customer gets new tickets and a mail; the old tickets are no longer valid. The price group and the price remain, also
-/// for seats of another type. Somebody who has been admitted stays admitted.
+/// The customer gets new tickets and a mail; the old tickets are no longer valid. The price group and the price remain.
+///
+/// Customers, and partners for their own sales, can choose seats of the same price: three times, until an hour before the
+/// start, and not after a ticket was used or while the payment is disputed. The old seats go back on sale.
+///
+/// Staff can choose seats of any type. Somebody who has been admitted stays admitted.
 #[utoipa::path(
     post, path = "/v1/reservations/{id}/moves", tag = "reservations", operation_id = "move_seats",
     params(("id" = ReservationId, Path),
@@ -62,7 +66,7 @@ struct SeatReplacement {
     request_body = NewSeatMoves,
     responses(
         (status = 200, description = "The reservation with its new seats", body = ReservationView),
-        (status = 409, description = "`seats-unavailable` and `companion-alone` with `seats`, `wrong-state`, `reservation-expired`",
+        (status = 409, description = "`seats-unavailable`, `companion-alone` and `single-seat-gap` with `seats`, `not-on-sale`, `wrong-state`, `reservation-expired`",
          body = ProblemDetails, content_type = "application/problem+json"),
     )
 )]
@@ -77,15 +81,22 @@ pub async fn move_seats(
     if !(1..=MAX_SEATS).contains(&body.moves.len()) {
         return Err(Problem::invalid("moves", format!("must contain 1 to {MAX_SEATS} seats")).into());
     }
+    let (_, reservation) = load_authorized(&app, &authorized, id).await?;
+    let by_staff = acts_as_staff(authorized.by_role(), authorized.user(), reservation.customer);
+    if !by_staff && (body.reason.is_some() || body.block_old == Some(true)) {
+        let detail = "only staff can state a reason or block seats, and not in their own orders".to_owned();
+        return Err(Problem { detail, ..Problem::forbidden() }.into());
+    }
     let command = Command::MoveSeats(MoveSeats {
         reservation: id,
         moves: body.moves.iter().map(|moved| (moved.from.clone(), moved.to.clone())).collect(),
-        reason: reason(&body.reason)?,
-        blocks_old: body.block_old.unwrap_or(true),
+        reason: if by_staff { reason(body.reason.as_deref().unwrap_or_default())? } else { String::new() },
+        blocks_old: body.block_old.unwrap_or(by_staff),
+        by_staff,
         chance: rand::random(),
     });
     let operation = format!("POST /v1/reservations/{id}/moves");
-    let caller = CallerContext::new(&authorized, origin, true);
+    let caller = CallerContext::new(&authorized, origin, !authorized.is(reservation.customer));
     let request = caller.request(command, key.as_deref(), &operation, &body)?;
     let CommandOutcome { host, repeated, .. } = send_command(&app, id.show(), request).await?;
     let response = respond_with_state(&app, &authorized, &host, id).await?;

@@ -42,7 +42,7 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     // Not `reservation create`: every customer has that permission and would count as staff.
     ("PATCH", "/v1/reservations/{id}", Permission::OwnerOr("reservation", "cancel")),
     ("POST", "/v1/reservations/{id}/cancel", Permission::OwnerOr("reservation", "cancel")),
-    ("POST", "/v1/reservations/{id}/moves", Permission::Role("reservation", "correct")),
+    ("POST", "/v1/reservations/{id}/moves", Permission::OwnerOr("reservation", "correct")),
     ("POST", "/v1/reservations/{id}/confirmation", Permission::Role("reservation", "correct")),
 ];
 

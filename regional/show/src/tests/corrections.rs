@@ -12,7 +12,27 @@ fn terms(prices: Option<Vec<PriceLine>>, limit: Option<Option<u32>>) -> Command 
 
 fn moving(reservation: ReservationId, moves: &[(&str, &str)], blocks_old: bool) -> Command {
     let moves = moves.iter().map(|(from, to)| ((*from).to_owned(), (*to).to_owned())).collect();
-    Command::MoveSeats(MoveSeats { reservation, moves, reason: "broken".into(), blocks_old, chance: 77 })
+    Command::MoveSeats(MoveSeats {
+        reservation,
+        moves,
+        reason: "broken".into(),
+        blocks_old,
+        by_staff: true,
+        chance: 77,
+    })
+}
+
+/// A customer's move. It asks to block the old seats, which must have no effect.
+fn own_move(stage: &mut Stage, reservation: ReservationId, from: &str, to: &str) -> Result<(), Refusal> {
+    let (moves, reason, chance) = (vec![(from.to_owned(), to.to_owned())], "mine".to_owned(), stage.chance());
+    let command = MoveSeats { reservation, moves, reason, blocks_old: true, by_staff: false, chance };
+    refused(stage.tell(Command::MoveSeats(command)))
+}
+
+#[track_caller]
+fn assert_wrong_state(result: Result<(), Refusal>, part: &str) {
+    let refusal = result.unwrap_err();
+    assert!(matches!(refusal, Refusal::WrongState(why) if why.contains(part)), "{refusal:?}");
 }
 
 /// Each ticket's seat and status.
@@ -176,6 +196,89 @@ fn a_move_needs_a_paid_seat_and_a_free_one() {
     refused(stage.tell(moving(id, &[("A1", "B2"), ("A2", "B3")], false))).unwrap();
     stage.cancel(id, None, true).unwrap();
     assert!(matches!(refusal(&mut stage, moving(id, &[("B2", "B4")], false)), Refusal::WrongState(_)));
+}
+
+#[test]
+fn a_customer_moves_three_times_and_blocks_no_seat() {
+    let mut stage = Stage::new();
+    let (id, _) = stage.buy(UserId::new(), &["B1"]);
+    let old = stage.ticket(id);
+    for (from, to) in [("B1", "B2"), ("B2", "B3"), ("B3", "B1")] {
+        own_move(&mut stage, id, from, to).unwrap();
+        assert_eq!([stage.seat(from), stage.seat(to)], [SeatStatus::Free, SeatStatus::Sold]);
+    }
+    assert_eq!(scan(&mut stage, old, "1"), Decision::Refuse(Refusal::TicketCanceled));
+    assert_wrong_state(own_move(&mut stage, id, "B1", "B4"), "too often");
+    refused(stage.tell(moving(id, &[("B1", "B4")], false))).unwrap();
+}
+
+#[test]
+fn a_customer_moves_only_to_seats_of_the_same_price() {
+    let mut stage = Stage::new();
+    let (id, payment) = stage.buy(UserId::new(), &["A3"]);
+    let (premium, _) = stage.buy(UserId::new(), &["B4"]);
+    assert_wrong_state(own_move(&mut stage, id, "A3", "B1"), "another price");
+    assert_wrong_state(own_move(&mut stage, premium, "B4", "A4"), "another price");
+
+    // Higher prices neither prevent a move nor raise the refund.
+    let doubled = facts().prices.into_iter().map(|line| PriceLine { amount: line.amount * 2, ..line });
+    refused(stage.tell(terms(Some(doubled.collect()), None))).unwrap();
+    own_move(&mut stage, id, "A3", "A4").unwrap();
+    stage.now = stage.show.starts_at - SignedDuration::from_mins(90);
+    stage.cancel(id, None, false).unwrap();
+    assert_eq!(stage.show.payments[&payment].refunded, 500);
+}
+
+#[test]
+fn a_customer_leaves_no_single_gap_and_no_companion_alone() {
+    let mut stage = Stage::of(Created { single_gap_rule: true, ..facts() });
+    let (id, _) = stage.buy(UserId::new(), &["B1", "B2"]);
+    assert_eq!(own_move(&mut stage, id, "B2", "B3"), Err(Refusal::SingleSeatGap(vec!["B2".into()])));
+    own_move(&mut stage, id, "B1", "B3").unwrap();
+    let (id, _) = stage.buy(UserId::new(), &["A1", "A2"]);
+    assert_eq!(own_move(&mut stage, id, "A1", "A3"), Err(Refusal::CompanionAlone(vec!["A2".into()])));
+}
+
+#[test]
+fn a_customer_moves_until_an_hour_before_the_start() {
+    let mut stage = Stage::new();
+    let (id, _) = stage.buy(UserId::new(), &["B1"]);
+    stage.now = stage.show.starts_at - SignedDuration::from_hours(1);
+    own_move(&mut stage, id, "B1", "B2").unwrap();
+    stage.pass(1);
+    assert_wrong_state(own_move(&mut stage, id, "B2", "B3"), "begins soon");
+    stage.now = stage.show.starts_at;
+    assert_eq!(own_move(&mut stage, id, "B2", "B3"), Err(Refusal::NotOnSale("the show has begun")));
+}
+
+#[test]
+fn a_customer_cannot_move_after_an_admission_even_with_a_replaced_ticket() {
+    let mut stage = Stage::new();
+    let (id, _) = stage.buy(UserId::new(), &["A3"]);
+    let ticket = stage.ticket(id);
+    scan(&mut stage, ticket, "1");
+    assert_wrong_state(own_move(&mut stage, id, "A3", "A4"), "was used");
+
+    let (id, _) = stage.buy(UserId::new(), &["B1"]);
+    let ticket = stage.ticket(id);
+    own_move(&mut stage, id, "B1", "B2").unwrap();
+    stage.tell(Command::CheckIn(CheckIn { ticket, nonce: "2".into(), at: None, force: true }));
+    assert_wrong_state(own_move(&mut stage, id, "B2", "B3"), "was used");
+}
+
+#[test]
+fn a_customer_cannot_move_while_the_payment_is_disputed() {
+    let disputed = Err(Refusal::WrongState("the payment is disputed"));
+    for (status, expected) in [
+        (DisputeStatus::Open, disputed.clone()),
+        (DisputeStatus::Lost, disputed),
+        (DisputeStatus::Won, Ok(())),
+    ] {
+        let mut stage = Stage::new();
+        let (id, payment) = stage.buy(UserId::new(), &["B1"]);
+        stage.settle(payment, Outcome::Disputed(Dispute { status, charged_back: 0 }));
+        assert_eq!(own_move(&mut stage, id, "B1", "B2"), expected);
+    }
 }
 
 #[test]

@@ -262,7 +262,14 @@ fn corrections() -> Stage {
     stage.tell(Command::ChangeShow(ChangeShow { prices, max_seats_per_customer, ..ChangeShow::default() }));
     let moves = vec![("A3".into(), "B1".into())];
     let (reason, chance) = ("broken".into(), stage.chance());
-    stage.tell(Command::MoveSeats(MoveSeats { reservation, moves, reason, blocks_old: true, chance }));
+    stage.tell(Command::MoveSeats(MoveSeats {
+        reservation,
+        moves,
+        reason,
+        blocks_old: true,
+        by_staff: true,
+        chance,
+    }));
     let contact = Some(Contact::new([3; 6], b"new"));
     stage.tell(Command::RequestConfirmation { reservation, contact });
     stage

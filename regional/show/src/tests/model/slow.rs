@@ -25,6 +25,7 @@ pub struct Booking {
     since: Timestamp,
     pub waived: Vec<Rule>,
     pub tickets: Vec<Pass>,
+    times_moved: usize,
 }
 
 /// A ticket.
@@ -411,9 +412,9 @@ impl Slow {
                 reasons.already = same || self.canceled || now >= self.starts_at;
             }
             Command::MoveSeats(moving) => {
-                self.against_moving(moving, &mut reasons);
+                self.against_moving(moving, now, &mut reasons);
                 let booking = self.bookings.get(&moving.reservation);
-                if booking.is_some_and(|b| is_own(asked, b.customer)) {
+                if moving.by_staff && booking.is_some_and(|b| is_own(asked, b.customer)) {
                     reasons.refusals.push(Refusal::OwnOrder);
                 }
             }
@@ -497,7 +498,7 @@ impl Slow {
     fn can_have(&self, name: &str, own: Option<ReservationId>) -> bool {
         let seat = &self.seats[name];
         seat.status == SeatStatus::Free
-            || (seat.status == SeatStatus::Held && own.is_some() && seat.owner == own)
+            || (seat.status != SeatStatus::Blocked && own.is_some() && seat.owner == own)
     }
 
     fn against_company(&self, names: &[String], reasons: &mut Reasons) {
@@ -700,7 +701,7 @@ impl Slow {
         }
     }
 
-    fn against_moving(&self, moving: &MoveSeats, reasons: &mut Reasons) {
+    fn against_moving(&self, moving: &MoveSeats, now: Timestamp, reasons: &mut Reasons) {
         if self.canceled {
             reasons.refusals.push(Refusal::WrongState("the show is canceled"));
         }
@@ -714,6 +715,9 @@ impl Slow {
                 return reasons.refusals.push(Refusal::WrongState(why));
             }
             ended => return reasons.refusals.push(over(ended)),
+        }
+        if !moving.by_staff {
+            self.against_moving_as_customer(moving, now, reasons);
         }
         let (old, new): (Vec<String>, Vec<String>) = moving.moves.iter().cloned().unzip();
         if old.is_empty() {
@@ -742,16 +746,48 @@ impl Slow {
         let kept = booking.seats.iter().map(|line| &line.0).filter(|name| !old.contains(name));
         let after: Vec<String> = kept.chain(&new).cloned().collect();
         self.against_company(&after, reasons);
+        if !moving.by_staff {
+            self.against_gaps(&after, Some(moving.reservation), reasons);
+        }
+    }
+
+    fn against_moving_as_customer(&self, moving: &MoveSeats, now: Timestamp, reasons: &mut Reasons) {
+        self.against_the_time(now, reasons);
+        let booking = &self.bookings[&moving.reservation];
+        let mut refuse = |why: &'static str| reasons.refusals.push(Refusal::WrongState(why));
+        if now + SignedDuration::from_mins(60) > self.starts_at {
+            refuse("the show begins soon; only staff can change seats now");
+        }
+        if booking.tickets.iter().any(|ticket| !ticket.doors.is_empty()) {
+            refuse("a ticket of it was used");
+        }
+        for (_, paying) in self.payments_of(moving.reservation) {
+            if paying.dispute.is_some_and(|dispute| dispute.status != DisputeStatus::Won) {
+                refuse("the payment is disputed");
+            }
+        }
+        if booking.times_moved > 2 {
+            refuse("the seats were changed too often; ask the cinema");
+        }
+        for (from, to) in moving.moves.iter().filter(|(_, to)| self.seats.contains_key(to)) {
+            let Some(line) = booking.seats.iter().find(|line| line.0 == *from) else { continue };
+            let prices = self.price(from, &line.1).zip(self.price(to, &line.1));
+            if prices.is_none_or(|(old, new)| old != new) {
+                refuse("a new seat has another price; cancel the ticket and book again");
+            }
+        }
     }
 
     /// Gives a paid reservation its new seats and tickets.
     fn moves(&mut self, moving: &MoveSeats, events: &[Event], now: Timestamp) -> Result<(), String> {
         let [Event::SeatsMoved { moves, .. }, rest @ ..] = events else { return Err(format!("{events:?}")) };
-        if rest.len() != usize::from(moving.blocks_old) || moves.len() != moving.moves.len() {
+        let blocks_old = moving.by_staff && moving.blocks_old;
+        if rest.len() != usize::from(blocks_old) || moves.len() != moving.moves.len() {
             return Err(format!("{events:?} for {moving:?}"));
         }
+        self.booking(moving.reservation).times_moved += 1;
         for ((from, to), moved) in moving.moves.iter().zip(moves) {
-            let status = if moving.blocks_old { SeatStatus::Blocked } else { SeatStatus::Free };
+            let status = if blocks_old { SeatStatus::Blocked } else { SeatStatus::Free };
             self.seats.insert(from.clone(), SeatNow { status, owner: None });
             let owner = Some(moving.reservation);
             self.seats.insert(to.clone(), SeatNow { status: SeatStatus::Sold, owner });
@@ -993,6 +1029,7 @@ impl Slow {
                     since,
                     waived,
                     tickets: Vec::new(),
+                    times_moved: 0,
                 };
                 self.bookings.insert(wish.id, booking);
             }

@@ -135,6 +135,7 @@ pub enum Step {
         count: u8,
         to: Vec<u8>,
         blocks_old: bool,
+        staff: bool,
     },
     Confirm {
         which: u16,
@@ -192,8 +193,8 @@ fn step() -> impl Strategy<Value = Step> {
         1 => (0..40_u8, 0..4_u8).prop_map(|(hours, on_sale)| Step::Move { hours, on_sale }),
         2 => (prop::option::of(0..6_u8), 0..6_u8).prop_map(|(prices, limit)| Step::Terms { prices, limit }),
         1 => (0..3_u8).prop_map(|film| Step::CorrectFacts { film }),
-        4 => (which(), 0..3_u8, prop::collection::vec(0..22_u8, 0..3), any::<bool>())
-            .prop_map(|(which, count, to, blocks_old)| Step::MoveSeats { which, count, to, blocks_old }),
+        8 => (which(), 0..3_u8, prop::collection::vec(0..22_u8, 0..3), any::<bool>(), any::<bool>())
+            .prop_map(|(which, count, to, blocks_old, staff)| Step::MoveSeats { which, count, to, blocks_old, staff }),
         2 => (which(), prop::option::of(0..3_u8)).prop_map(|(which, contact)| Step::Confirm { which, contact }),
         1 => prop::bool::weighted(0.1).prop_map(|yes| if yes { Step::CancelShow } else { Step::CancelRest }),
         1 => Just(Step::CancelRest),
@@ -398,7 +399,7 @@ impl Step {
                 runtime_min: Some(90 + i32::from(*film)),
                 ..CorrectableFacts::default()
             }),
-            Self::MoveSeats { which, count, to, blocks_old } => {
+            Self::MoveSeats { which, count, to, blocks_old, staff } => {
                 let reservation = reservation(*which, stage);
                 by = caller(*which, reservation, stage);
                 let own = stage.show.reservations.get(&reservation);
@@ -413,6 +414,7 @@ impl Step {
                     moves: from.into_iter().zip(names(to)).collect(),
                     reason: "x".into(),
                     blocks_old: *blocks_old,
+                    by_staff: *staff,
                     chance,
                 })
             }
