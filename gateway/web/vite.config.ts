@@ -21,9 +21,29 @@ function plainImports(): Plugin {
   };
 }
 
+/**
+ * Gives the dialog that changes paid seats its own copy of the modules that it shares with the show page. Otherwise they
+ * would become one more script and one more style sheet of that page, which every customer loads during an on-sale.
+ */
+function copySeatMap(): Plugin {
+  const copied = /src\/(seat-map\/|customer\/show\/|text\/(\w+\/)?show\.)/;
+  return {
+    name: 'marquee-copy-seat-map',
+    apply: 'build',
+    enforce: 'pre',
+    async resolveId(source, importer) {
+      if (!importer?.endsWith('/change-dialog.tsx') && !importer?.endsWith('?copy')) return undefined;
+      const found = await this.resolve(source, importer);
+      return found && copied.test(found.id) ? `${found.id}?copy` : undefined;
+    },
+    // The dialog links its styles itself.
+    load: id => (id.endsWith('.css?copy') ? '' : undefined),
+  };
+}
+
 export default defineConfig({
   appType: 'custom',
-  plugins: [shell(), gateway(), plainImports()],
+  plugins: [shell(), gateway(), plainImports(), copySeatMap()],
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   server: { port: 9300, proxy },
   preview: { port: 9300, proxy },

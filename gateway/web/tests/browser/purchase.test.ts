@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { until } from './api.ts';
+import { check } from './axe.ts';
 import { giveName, seat, visit } from './browser.ts';
 import { newShow } from './fixtures.ts';
 import { canReadMails, mailTo } from './platform.ts';
@@ -131,6 +132,24 @@ test('seats can be changed and released before they are paid', async () => {
   await page.getByRole('rowheader', { name: 'C6' }).waitFor();
   await page.getByRole('button', { name: 'Release the seats' }).click();
   await page.getByText('This booking was canceled.').waitFor();
+});
+
+test('a guest changes a paid seat by keyboard and gets a new ticket', async () => {
+  const page = await visit(`/shows/${await newShow()}`);
+  await seat(page, 'D', 3).click();
+  await page.getByRole('button', { name: 'Continue to payment' }).click();
+  await giveName(page);
+  await page.getByRole('button', { name: /^Pay/ }).click();
+  await page.getByRole('img', { name: 'QR code of seat D3' }).waitFor();
+
+  await page.getByRole('button', { name: 'Change seats' }).press('Enter');
+  await page.getByRole('gridcell', { selected: true }).press('ArrowRight');
+  await page.keyboard.press('Space');
+  await page.getByText('Your seats: D4.').waitFor();
+  await check(page, 'change of paid seats');
+  await page.getByRole('button', { name: 'Take these seats instead' }).press('Enter');
+  await page.getByRole('img', { name: 'QR code of seat D4' }).waitFor();
+  assert.equal(await page.getByRole('img', { name: /QR code/ }).count(), 1);
 });
 
 test('when the time is over, the same seats are offered again', async () => {

@@ -11,6 +11,7 @@ import { useSubmit } from '../../ui/hooks.ts';
 import { ProblemNote } from '../../ui/problem.tsx';
 import { calendarFile } from './calendar.ts';
 import { CancelDialog } from './cancel-dialog.tsx';
+import type { ChangeDialog } from './change-dialog.tsx';
 import { saveFile } from './save-file.ts';
 import type { Codes } from './saved.ts';
 
@@ -23,17 +24,20 @@ interface Props {
 
 export function Tickets({ reservation, codes, isOffline, onChange }: Props) {
   const [canceling, cancel] = useState(false);
+  const [changing, change] = useState<{ ChangeDialog: typeof ChangeDialog }>();
+  const opening = useSubmit(async () => change(await import('./change-dialog.tsx')));
   // On a phone the customer has scrolled down to pay.
   useEffect(() => {
     scrollTo(0, 0);
   }, []);
   const isOver = Date.parse(reservation.show.starts_at) < now();
   const valid = reservation.tickets.filter(ticket => ticket.status === 'valid');
+  const others = reservation.tickets.filter(ticket => ticket.status !== 'valid');
   return (
     <>
       {isOffline && <p class="notice">{text.offline}</p>}
       <ul class="tickets">
-        {reservation.tickets.map(ticket => (
+        {[...valid, ...others].map(ticket => (
           <TicketCard key={ticket.id} ticket={ticket} code={codes[ticket.id]} reservation={reservation} />
         ))}
       </ul>
@@ -41,9 +45,25 @@ export function Tickets({ reservation, codes, isOffline, onChange }: Props) {
         <Button onClick={() => saveFile(calendarFile(reservation), `${reservation.reference}.ics`)}>
           {text.calendar}
         </Button>
+        {!isOver && !isOffline && valid.length === reservation.seats.length && (
+          <Button busy={opening.busy} onClick={opening.run}>
+            {text.changeSeats}
+          </Button>
+        )}
         {!isOver && !isOffline && valid.length > 0 && <Button onClick={() => cancel(true)}>{text.cancel}</Button>}
       </p>
+      <ProblemNote problem={opening.problem} />
       {!isOffline && valid.length > 0 && <p class="soft">{text.savedHere}</p>}
+      {changing && (
+        <changing.ChangeDialog
+          reservation={reservation}
+          onClose={() => change(undefined)}
+          onDone={async () => {
+            change(undefined);
+            await onChange();
+          }}
+        />
+      )}
       {canceling && (
         <CancelDialog
           reservation={reservation}

@@ -30,6 +30,12 @@ export const booking: typeof en = {
   },
   pay: amount => `${amount} bezahlen`,
   changeSeats: 'Plätze ändern',
+  changeHow: (count: number) =>
+    `Wählen Sie ${plural(count, { one: '# Platz', other: '# Plätze' })} zum gleichen Preis. Sie können die Plätze dreimal ändern, bis eine Stunde vor Beginn.`,
+  otherPrice: 'Für Plätze zu einem anderen Preis stornieren Sie bitte Ihre Tickets und buchen Sie neu.',
+  changeRefused: 'Diese Plätze lassen sich hier nicht mehr ändern. Bitte wenden Sie sich an das Kino.',
+  keepSeats: 'Meine Plätze behalten',
+  changed: 'Sie haben neue Tickets. Die ersetzten gelten nicht mehr.',
   giveBack: 'Plätze freigeben',
   actionTitle: 'Ihre Zahlung ist nicht abgeschlossen',
   action: 'Sie können sie fortsetzen oder unten neu bezahlen. Eine neue Zahlung bricht diese ab.',

@@ -31,6 +31,12 @@ export const booking = {
   },
   pay: (amount: string) => `Pay ${amount}`,
   changeSeats: 'Change seats',
+  changeHow: (count: number) =>
+    `Choose ${plural(count, { one: '# seat', other: '# seats' })} of the same price. You can change seats three times, until an hour before the show.`,
+  otherPrice: 'For seats of another price, please cancel your tickets and book again.',
+  changeRefused: 'These seats can no longer be changed here. Please ask the cinema.',
+  keepSeats: 'Keep my seats',
+  changed: 'You have new tickets. The replaced ones are no longer valid.',
   giveBack: 'Release the seats',
   actionTitle: 'Your payment is not finished',
   action: 'You can continue it, or start a new payment below. A new payment cancels this one.',
