@@ -171,7 +171,7 @@ async fn accept_store(region: &RegionName, databases: Databases) -> anyhow::Resu
     let stores = regions::stores(&databases.data, databases.databases.as_deref())?;
     let store = stores.iter().find(|store| store.region == region.as_str());
     let store = store.with_context(|| format!("there is no database for the region `{region}`"))?;
-    engine::replicas::recovery::accept(&store.pool).await?;
+    engine::replica_store::recovery::accept(&store.pool).await?;
     println!("accepted; the region's processes apply it within seconds");
     Ok(())
 }

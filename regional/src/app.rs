@@ -10,7 +10,7 @@ use common::personal::MonthKeys;
 use common::{PaymentId, Problem, RegionName, ShowId};
 use deadpool_postgres::{Object, Pool};
 use engine::Engine;
-use engine::host::{HostError, ShowHandle};
+use engine::host::{LeaderError, ShowHandle};
 use raft::client::{RegistryClient, RegistryView};
 use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
@@ -139,7 +139,7 @@ impl App {
     /// 404 names `what`.
     pub async fn show_handle(&self, show: ShowId, what: &str) -> Result<ShowHandle, Problem> {
         self.engine.leaders.get(show).await.map_err(|error| match error {
-            HostError::NoShow => Problem::not_found(what),
+            LeaderError::NoShow => Problem::not_found(what),
             other => other.into(),
         })
     }

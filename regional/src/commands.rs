@@ -8,8 +8,8 @@ use axum::response::{IntoResponse, Response};
 use common::authz::Authorized;
 use common::telemetry::Trace;
 use common::{Problem, ShowId, UserId};
-use engine::host::{CommandResult, HostError, ShowHandle};
-use engine::replicas::copies::Copy;
+use engine::host::{CommandResult, LeaderError, ShowHandle};
+use engine::replica_store::copies::Copy;
 use http::request::Parts;
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
 use serde::Serialize;
@@ -83,10 +83,10 @@ impl CallerContext {
 
     fn key(&self, key: &str, operation: &str, body: &impl Serialize) -> Result<KeyUse, Problem> {
         // Keys are scoped to the caller: the same text from two callers is two keys.
-        let who = self.by.map_or_else(String::new, |by| by.to_string());
+        let caller = self.by.map_or_else(String::new, |by| by.to_string());
         let body = serde_json::to_vec(body).map_err(Problem::internal)?;
         Ok(KeyUse {
-            id: digest(&[who.as_bytes(), key.as_bytes()]),
+            id: digest(&[caller.as_bytes(), key.as_bytes()]),
             body: digest(&[operation.as_bytes(), &body]),
         })
     }
@@ -124,8 +124,8 @@ impl From<Problem> for ErrorResponse {
     }
 }
 
-impl From<HostError> for ErrorResponse {
-    fn from(error: HostError) -> Self {
+impl From<LeaderError> for ErrorResponse {
+    fn from(error: LeaderError) -> Self {
         Problem::from(error).into()
     }
 }

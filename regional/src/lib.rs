@@ -43,7 +43,7 @@ use common::personal::MonthKeys;
 use common::seal::SealingKey;
 use deadpool_postgres::Pool;
 use engine::journal::years;
-use engine::replicas::peers;
+use engine::replica_store::peers;
 use engine::session::caught_up::CaughtUp;
 use engine::session::guard::Guard;
 use engine::session::{Announced, Keeper};

@@ -44,7 +44,7 @@ use crate::Config;
 use crate::app::{App, AppDeps};
 use crate::config::Payments;
 use crate::metrics::Metrics;
-use crate::payments::{Changes, Means, Provider, Target};
+use crate::payments::{Changes, ChargeOptions, Provider, Target};
 use crate::projection::{ProjectionQueue, ReadModels};
 
 /// The region `eu` of `eu` and `us`.
@@ -291,7 +291,7 @@ struct FeedState {
     updates: Mutex<Vec<Update>>,
     movies: Mutex<Vec<Movie>>,
     /// The positions from which followers requested to resume.
-    asked: Mutex<Vec<i64>>,
+    requested_positions: Mutex<Vec<i64>>,
     published: Notify,
     cut: Mutex<CancellationToken>,
     audit: Mutex<AuditState>,
@@ -342,8 +342,8 @@ impl FakeGlobal {
         self.inner.audit.lock().unwrap()
     }
 
-    pub fn asked(&self) -> Vec<i64> {
-        self.inner.asked.lock().unwrap().clone()
+    pub fn requested_positions(&self) -> Vec<i64> {
+        self.inner.requested_positions.lock().unwrap().clone()
     }
 }
 
@@ -368,7 +368,7 @@ impl Feed for FeedService {
         request: tonic::Request<FollowRequest>,
     ) -> Result<tonic::Response<Self::FollowStream>, tonic::Status> {
         let (state, after) = (self.0.clone(), request.into_inner().after);
-        state.asked.lock().unwrap().push(after);
+        state.requested_positions.lock().unwrap().push(after);
         let cut = state.cut.lock().unwrap().clone();
         let (sender, receiver) = tokio::sync::mpsc::channel(16);
         tokio::spawn(async move {
@@ -457,7 +457,7 @@ impl Provider for NoProvider {
         Err(ProviderError::Unknown("no provider".into()))
     }
 
-    async fn charge(&self, _: Target<'_>, _: Money, _: Means<'_>) -> Result<Charge, ProviderError> {
+    async fn charge(&self, _: Target<'_>, _: Money, _: ChargeOptions<'_>) -> Result<Charge, ProviderError> {
         Err(ProviderError::Unknown("no provider".into()))
     }
 

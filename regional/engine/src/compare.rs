@@ -21,10 +21,10 @@ use uuid::Uuid;
 
 use crate::host::ShowLeaders;
 use crate::journal::{End, Journal};
-use crate::replicas::comparison::PAGE;
-use crate::replicas::proto;
-use crate::replicas::proto::replication_client::ReplicationClient;
-use crate::replicas::wire::Hello;
+use crate::replica_store::comparison::PAGE;
+use crate::replica_store::proto;
+use crate::replica_store::proto::replication_client::ReplicationClient;
+use crate::replica_store::wire::Hello;
 use crate::session::Session;
 
 /// How often the list of targets is read.

@@ -2,7 +2,7 @@
 //! publishes committed changes to readers and watchers.
 //!
 //! The path of a command: `host` (one task per show) → `show` (pure decide and apply) → `journal` (Postgres,
-//! compare-and-set) and `replicas` (the other regions) → answer, `seat_map` seat map, [`host::Projection`].
+//! compare-and-set) and `replica_store` (the other regions) → answer, `seat_map` seat map, [`host::Projection`].
 //!
 //! Invariant: this crate serves no HTTP and uses no tables except those of the journals.
 
@@ -13,7 +13,7 @@ pub mod host;
 pub mod journal;
 pub mod metrics;
 mod read_lease;
-pub mod replicas;
+pub mod replica_store;
 pub mod run;
 pub mod seat_map;
 pub mod session;
@@ -31,13 +31,13 @@ use tokio_util::sync::CancellationToken;
 use tonic::transport::server::TcpIncoming;
 
 use compare::Targets;
-use host::{HostError, Projection, ShowLeaders};
+use host::{LeaderError, Projection, ShowLeaders};
 use journal::{Attempts, Journal, Writer};
 use metrics::Metrics;
-use replicas::commits::Commits;
-use replicas::copies::{Copies, Copy};
-use replicas::peers::{Endpoints, Peers};
-use replicas::{Membership, ReplicaStore};
+use replica_store::commits::Commits;
+use replica_store::copies::{Copies, Copy};
+use replica_store::peers::{Endpoints, Peers};
+use replica_store::{Membership, ReplicaStore};
 use seat_map::LiveSeatMap;
 use session::Session;
 use session::caught_up::CaughtUp;
@@ -127,7 +127,7 @@ impl Engine {
             guard: guard.clone(),
         };
         let commits = Commits::default();
-        let replicas = ReplicaStore::start(replicas::store::Deps {
+        let replicas = ReplicaStore::start(replica_store::store::Deps {
             pool: pool.clone(),
             guard,
             standings: Arc::new(standings),
@@ -148,7 +148,7 @@ impl Engine {
             attempts: Attempts::default(),
             metrics: metrics.clone(),
         });
-        let copies = Copies::new(replicas::copies::Deps {
+        let copies = Copies::new(replica_store::copies::Deps {
             region: region.clone(),
             journal: journal.clone(),
             view: view.clone(),
@@ -185,7 +185,7 @@ impl Engine {
     }
 
     /// The seat map of a show. Takes the lead of the show if this process does not lead it yet.
-    pub async fn seat_map(&self, show: ShowId) -> Result<Arc<LiveSeatMap>, HostError> {
+    pub async fn seat_map(&self, show: ShowId) -> Result<Arc<LiveSeatMap>, LeaderError> {
         match self.leaders.seat_map(show) {
             Some(seat_map) => Ok(seat_map),
             None => Ok(self.leaders.get(show).await?.seat_map),
@@ -199,8 +199,8 @@ impl Engine {
     }
 
     /// This region's copy of a show that it owns but cannot lead, because no majority answers.
-    pub async fn copy_instead(&self, show: ShowId, freshest: bool, why: &HostError) -> Option<Arc<Copy>> {
-        let unled = matches!(why, HostError::Unavailable(_)) && !freshest;
+    pub async fn copy_instead(&self, show: ShowId, freshest: bool, why: &LeaderError) -> Option<Arc<Copy>> {
+        let unled = matches!(why, LeaderError::Unavailable(_)) && !freshest;
         if unled { self.copies.kept(show).await } else { None }
     }
 

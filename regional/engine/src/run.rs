@@ -8,7 +8,7 @@ use deadpool_postgres::Pool;
 use raft::client::{HeartbeatReport, RegistryClient, RegistryError};
 use tonic::transport::server::TcpIncoming;
 
-use crate::replicas::{recovery, server};
+use crate::replica_store::{recovery, server};
 use crate::session::Announced;
 use crate::session::guard::{Guard, Lost, StoreMark};
 use crate::{Engine, compare};

@@ -15,7 +15,7 @@ use migrations::Schema;
 use migrations::testing::TestPostgres;
 use raft::client::{RegistryClient, ShowRecord};
 use show::testing::facts;
-use show::{Command, CommandRecord, CommandRequest, Created, Event, Key, Reserve, SeatType, Wish};
+use show::{Command, CommandRecord, CommandRequest, Created, Event, Key, Reserve, SeatSelection, SeatType};
 use tokio_util::sync::CancellationToken;
 
 use crate::host::Projection;
@@ -148,7 +148,7 @@ pub fn reserve_seat(show: ShowId, seat: &str, key: Option<[u8; 16]>) -> CommandR
         customer: Some(UserId::new()),
         contact: None,
         details: None,
-        wish: Wish::Seats(vec![(seat.to_owned(), None)]),
+        selection: SeatSelection::Seats(vec![(seat.to_owned(), None)]),
         origin: None,
         by_staff: false,
     });

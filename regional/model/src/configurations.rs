@@ -39,7 +39,7 @@ pub struct Bounds {
     /// The commands: keys with the seats that they take.
     pub commands: Vec<(u8, u8)>,
     /// Whether leaders repeat unanswered requests, at any time.
-    pub nudges: bool,
+    pub resends: bool,
     /// Whether the leader of [`Start::TwoTails`] at epoch 2 does not know that it was replaced.
     pub runs_on: bool,
     /// Whether Fetch returns one entry at a time.
@@ -87,7 +87,7 @@ impl Bounds {
             backups: false,
             fenced: true,
             commands: Vec::new(),
-            nudges: false,
+            resends: false,
             runs_on: false,
             small_pages: false,
             own_late: BTreeSet::new(),

@@ -113,7 +113,7 @@ impl World {
             Action::RepeatRequests { region, to } => {
                 let process = self.process(region);
                 if let Some(leader) = &mut process.leader {
-                    let effects = leader.nudge(&to);
+                    let effects = leader.resend(&to);
                     self.execute_effects(bounds, region, effects);
                 }
             }
@@ -125,7 +125,7 @@ impl World {
                 let process = self.process(region);
                 process.known = latest;
                 if let Some(leader) = &mut process.leader {
-                    let effects = leader.heard(epoch, has_prior);
+                    let effects = leader.registry_changed(epoch, has_prior);
                     self.execute_effects(bounds, region, effects);
                 }
             }
@@ -487,7 +487,7 @@ impl Model for Bounds {
                     actions.push(Action::Propose { region, key: *key, seat: *seat });
                 }
             }
-            if self.nudges {
+            if self.resends {
                 let others =
                     known.replicas.iter().filter(|to| **to != region || self.own_late.contains(&region));
                 actions.extend(others.map(|to| Action::RepeatRequests { region, to: *to }));

@@ -50,7 +50,7 @@ pub struct Recovery<K: Kind> {
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Phase<K: Kind> {
-    Asking(BTreeMap<K::Region, Head<K>>),
+    Collecting(BTreeMap<K::Region, Head<K>>),
     Fetching(Fetching<K>),
     Restoring(Restore<K>),
 }
@@ -69,8 +69,8 @@ impl<K: Kind> Recovery<K> {
         if term.replicas.is_empty() {
             return Err(Alone);
         }
-        let recovery = Self { rules, term, own, phase: Phase::Asking(BTreeMap::new()) };
-        let effects = recovery.nudge();
+        let recovery = Self { rules, term, own, phase: Phase::Collecting(BTreeMap::new()) };
+        let effects = recovery.resend();
         Ok((recovery, effects))
     }
 
@@ -79,17 +79,17 @@ impl<K: Kind> Recovery<K> {
     }
 
     /// Repeats the requests that have no reply yet.
-    pub fn nudge(&self) -> Vec<RecoveryEffect<K>> {
+    pub fn resend(&self) -> Vec<RecoveryEffect<K>> {
         let ballot = self.term.ballot;
         match &self.phase {
-            Phase::Asking(reports) => {
+            Phase::Collecting(reports) => {
                 let others: BTreeSet<&K::Region> = self.term.replicas.union(&self.term.prior).collect();
                 let silent = others.into_iter().filter(|region| !reports.contains_key(region));
-                let ask = |to: &K::Region| RecoveryEffect::Send {
+                let request_report = |to: &K::Region| RecoveryEffect::Send {
                     to: to.clone(),
                     request: Request::Report { ballot },
                 };
-                silent.map(ask).collect()
+                silent.map(request_report).collect()
             }
             Phase::Fetching(fetching) => {
                 vec![RecoveryEffect::Send { to: fetching.from.clone(), request: fetching.request(ballot) }]
@@ -101,12 +101,12 @@ impl<K: Kind> Recovery<K> {
     /// Handles a reply. Replies of stores that are in recovery themselves do not count.
     pub fn answered(&mut self, from: &K::Region, reply: Reply<K>) -> Vec<RecoveryEffect<K>> {
         let whole = self.term.incarnations.get(from) == Some(&reply.incarnation);
-        let asked = self.term.replicas.contains(from) || self.term.prior.contains(from);
-        if reply.ballot != self.term.ballot || !asked || !whole {
+        let is_member = self.term.replicas.contains(from) || self.term.prior.contains(from);
+        if reply.ballot != self.term.ballot || !is_member || !whole {
             return Vec::new();
         }
         match (&mut self.phase, reply.answer) {
-            (Phase::Asking(reports), Answer::Reported { head }) => {
+            (Phase::Collecting(reports), Answer::Reported { head }) => {
                 reports.insert(from.clone(), head);
                 self.choose()
             }
@@ -114,10 +114,10 @@ impl<K: Kind> Recovery<K> {
                 if *from == fetching.from =>
             {
                 match fetching.page(&self.rules, before, entries) {
-                    Fetched::More => self.nudge(),
+                    Fetched::More => self.resend(),
                     Fetched::All { prev, entries } => self.restore(prev, entries),
                     Fetched::Moved => {
-                        self.phase = Phase::Asking(BTreeMap::new());
+                        self.phase = Phase::Collecting(BTreeMap::new());
                         vec![RecoveryEffect::Again]
                     }
                 }
@@ -128,7 +128,7 @@ impl<K: Kind> Recovery<K> {
 
     /// Requires a strict majority of the *other* replicas of each set: of three replicas, both others.
     fn choose(&mut self) -> Vec<RecoveryEffect<K>> {
-        let Phase::Asking(reports) = &self.phase else { return Vec::new() };
+        let Phase::Collecting(reports) = &self.phase else { return Vec::new() };
         let reported = |region: &K::Region| reports.contains_key(region);
         let enough = |of: &BTreeSet<K::Region>| {
             of.is_empty() || is_majority(of, reported) || !self.rules.holds(Rule::RecoveryMajority)
@@ -142,7 +142,7 @@ impl<K: Kind> Recovery<K> {
             return self.restore(last, Vec::new());
         }
         self.phase = Phase::Fetching(Fetching::new(from.clone(), best.last.clone(), self.own.committed));
-        self.nudge()
+        self.resend()
     }
 
     /// The log may contain entries of the present epoch's leader, above `(epoch, 0, 0)`. The promise must
@@ -153,6 +153,6 @@ impl<K: Kind> Recovery<K> {
         let append = Append { ballot, prev, entries, committed: 0, sent: 0 };
         let incarnation = self.term.incarnations.get(&self.term.own).copied().unwrap_or(0);
         self.phase = Phase::Restoring(Restore { append, incarnation });
-        self.nudge()
+        self.resend()
     }
 }

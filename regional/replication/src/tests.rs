@@ -122,8 +122,8 @@ impl Cluster {
         seq
     }
 
-    fn nudge(&mut self, leader: &mut Leader<Small>, region: char) {
-        let effects = leader.nudge(&region);
+    fn resend(&mut self, leader: &mut Leader<Small>, region: char) {
+        let effects = leader.resend(&region);
         self.execute_effects(leader, effects);
     }
 }
@@ -145,7 +145,7 @@ fn a_majority_commits_and_the_rest_catches_up() {
     assert!(cluster.stores[&'c'].entries.is_empty());
 
     cluster.cut = set("");
-    cluster.nudge(&mut leader, 'c');
+    cluster.resend(&mut leader, 'c');
     assert_eq!(cluster.stores[&'c'].entries, cluster.stores[&'a'].entries);
     assert_eq!(cluster.stores[&'c'].head.committed, 2);
 }
@@ -168,7 +168,7 @@ fn without_a_majority_nothing_is_committed() {
     cluster.propose(&mut leader, "x");
     assert_eq!((leader.committed(), payloads(&cluster.stores[&'a'])), (1, vec!["led", "x"]));
     cluster.cut = set("b");
-    cluster.nudge(&mut leader, 'c');
+    cluster.resend(&mut leader, 'c');
     assert_eq!(leader.committed(), 2);
 }
 
@@ -194,7 +194,7 @@ fn a_lagging_follower_catches_up_from_the_local_store() {
     for _ in 0..10 {
         cluster.propose(&mut leader, "more");
     }
-    cluster.nudge(&mut leader, 'c');
+    cluster.resend(&mut leader, 'c');
     assert_eq!(cluster.stores[&'c'].entries, cluster.stores[&'a'].entries);
     assert_eq!(leader.committed(), 15);
 }
@@ -225,7 +225,7 @@ fn a_local_write_of_unknown_outcome_is_retried_and_counts_when_acknowledged() {
     assert!(matches!(&in_flight[..], [Effect::Send { request: Request::Extend(_), .. }]));
 
     cluster.cut = set("c");
-    cluster.nudge(&mut leader, 'b');
+    cluster.resend(&mut leader, 'b');
     assert_eq!(leader.committed(), seq - 1, "the local store has not acknowledged the entry");
     let effects = leader.own_unknown();
     cluster.execute_effects(&mut leader, effects);
@@ -257,15 +257,15 @@ fn a_replica_set_change_needs_both_majorities_and_settles_once_the_show_is_led()
     cluster.execute_effects(&mut leader, effects);
     assert!(!cluster.seen.contains(&Effect::Settled { epoch: 2 }), "not committed yet");
     cluster.cut = set("c");
-    cluster.nudge(&mut leader, 'a');
+    cluster.resend(&mut leader, 'a');
     assert_eq!(cluster.seen.last(), Some(&Effect::Settled { epoch: 2 }));
     assert_eq!(payloads(&cluster.stores[&'d']), ["led", "x", "led"]);
 
     let repeats = |effects: Vec<Effect<Small>>| effects.contains(&Effect::Settled { epoch: 2 });
     assert!(repeats(leader.tick(0)), "repeats until the registry has recorded it");
-    leader.heard(2, false);
+    leader.registry_changed(2, false);
     assert!(!repeats(leader.tick(0)));
-    assert_eq!(leader.heard(3, false), [Effect::Stopped(Why::Registry)]);
+    assert_eq!(leader.registry_changed(3, false), [Effect::Stopped(Why::Registry)]);
 }
 
 #[test]
@@ -391,10 +391,10 @@ fn answers_from_before_a_loss_do_not_count() {
     later.incarnations.insert('b', 4);
     let mut leader = cluster.lead(Limits::default(), later);
     cluster.cut = set("c");
-    cluster.nudge(&mut leader, 'b');
+    cluster.resend(&mut leader, 'b');
     assert!(!leader.is_chosen(), "b replied from an earlier incarnation");
     cluster.cut = set("");
-    cluster.nudge(&mut leader, 'c');
+    cluster.resend(&mut leader, 'c');
     assert!(leader.is_chosen());
 }
 
@@ -465,7 +465,7 @@ fn a_response_to_a_request_of_the_same_millisecond_acknowledges_no_later_mark() 
     assert_eq!(leader.committed(), 2, "a and c hold it");
     // The message with the committed mark is lost. Then b replies to the message sent before it.
     cluster.cut = set("b");
-    cluster.nudge(&mut leader, 'b');
+    cluster.resend(&mut leader, 'b');
     cluster.cut = set("");
     cluster.execute_effects(&mut leader, to_b);
     assert_eq!(cluster.stores[&'b'].head.committed, 1);

@@ -118,7 +118,7 @@ pub struct Reserve {
     pub contact: Option<Contact>,
     /// The sealed name, phone number and metadata.
     pub details: Option<Contact>,
-    pub wish: Wish,
+    pub selection: SeatSelection,
     /// A digest of the client's address, if that address identifies the client.
     pub origin: Option<Origin>,
     /// The caller has the rights of staff: may exceed the limits for customers and break the rule against single
@@ -128,7 +128,7 @@ pub struct Reserve {
 
 /// The requested seats.
 #[derive(Clone, Debug)]
-pub enum Wish {
+pub enum SeatSelection {
     /// Name and category of each seat. Without a category, the adult price applies.
     Seats(Vec<(String, Option<String>)>),
     /// The best seats that are free when the command is decided.
@@ -259,7 +259,7 @@ pub enum Refusal {
         category: String,
     },
     NoSeats,
-    /// Fewer seats are free than [`Wish::Best`] requests.
+    /// Fewer seats are free than [`SeatSelection::Best`] requests.
     NotEnoughSeats {
         free: usize,
     },

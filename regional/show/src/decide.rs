@@ -8,7 +8,7 @@ use jiff::{SignedDuration, Timestamp};
 use super::best::{best_seats_except, free_of};
 use super::command::{
     Cancel, ChangeSeats, CheckIn, Command, CommandRequest, Decision, Exit, ManualRefund, NewRefund, Outcome,
-    Refusal, Reserve, StartPayment, UndoScan, Wish,
+    Refusal, Reserve, SeatSelection, StartPayment, UndoScan,
 };
 use super::corrections::{self, kept_price};
 use super::event::{Before, Cancellation, Event, GivenBack, Origin, Rule, ScanPurpose, SeatLine};
@@ -27,8 +27,8 @@ const DEFAULT_CATEGORY: &str = "adult";
 
 /// Decides one command. `now` is the leader's clock, and never earlier than the last entry. The host appends
 /// the events of [`due`] first, so that no seat stays held beyond its deadline.
-pub fn decide(show: &Show, asked: &CommandRequest, now: Timestamp) -> Decision {
-    if let Some(key) = &asked.key
+pub fn decide(show: &Show, request: &CommandRequest, now: Timestamp) -> Decision {
+    if let Some(key) = &request.key
         && let Some(used) = show.keys.get(&key.id)
         && used.until() > now
     {
@@ -38,8 +38,8 @@ pub fn decide(show: &Show, asked: &CommandRequest, now: Timestamp) -> Decision {
             Refuse(Refusal::KeyReused)
         };
     }
-    let by = asked.by;
-    let decided = match &asked.command {
+    let by = request.by;
+    let decided = match &request.command {
         Command::Reserve(command) => reserve(show, command, by, now),
         Command::ChangeSeats(command) => change_seats(show, command, by, now),
         Command::StartPayment(command) => start_payment(show, command, by, now),
@@ -117,9 +117,9 @@ fn reserve(
     on_sale(show, now)?;
     let (customer, origin) = (command.customer, command.origin);
     let by_staff = acts_as_staff(command.by_staff, by, customer);
-    let seats = match &command.wish {
-        Wish::Seats(seats) => price_seats(show, seats, None)?,
-        Wish::Best { count, kind, category } => {
+    let seats = match &command.selection {
+        SeatSelection::Seats(seats) => price_seats(show, seats, None)?,
+        SeatSelection::Best { count, kind, category } => {
             let barred = |seat: u32| barred_until(show, seat, origin.filter(|_| !by_staff), now);
             best(show, *count, *kind, category.as_deref(), &barred)?
         }
@@ -133,16 +133,16 @@ fn reserve(
         (Rule::HoldLimit, &|| {
             within_hold_limit(show, held_since, now)?;
             within_share_of_hall(show, customer, origin, now)?;
-            match command.wish {
-                Wish::Seats(_) => no_barred_seats(show, &seats, origin, now),
+            match command.selection {
+                SeatSelection::Seats(_) => no_barred_seats(show, &seats, origin, now),
                 // The search has excluded them.
-                Wish::Best { .. } => Ok(()),
+                SeatSelection::Best { .. } => Ok(()),
             }
         }),
         (Rule::SingleSeatGap, &|| match command.wish {
             Wish::Seats(_) => no_single_gaps(show, seats.iter().map(|line| line.seat), None),
             // The search leaves a single free seat only if it has no alternative.
-            Wish::Best { .. } => Ok(()),
+            SeatSelection::Best { .. } => Ok(()),
         }),
     ];
     let waived = held_to(checks, by_staff)?;

@@ -40,7 +40,7 @@ mod tests;
 pub use best::best_seats;
 pub use command::{
     Cancel, ChangeSeats, ChangeShow, CheckIn, Command, CommandRequest, CreateShow, Decision, Exit, KeyUse,
-    ManualRefund, MoveSeats, NewRefund, Outcome, Refusal, Reserve, StartPayment, UndoScan, Wish,
+    ManualRefund, MoveSeats, NewRefund, Outcome, Refusal, Reserve, SeatSelection, StartPayment, UndoScan,
 };
 pub use contact::{Contact, ContactDigest};
 pub use corrections::check_confirmation;

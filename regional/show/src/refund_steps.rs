@@ -22,7 +22,7 @@ pub enum RefundCall {
 }
 
 /// The result of a call. `Ok(None)`: the provider has no refund with this id.
-pub type RefundHeard = Result<Option<Refunded>, ProviderError>;
+pub type RefundCallResult = Result<Option<Refunded>, ProviderError>;
 
 /// The next step after a result.
 #[derive(Debug)]
@@ -56,8 +56,8 @@ impl RefundSteps {
         (Self { at, is_repeated: true, rejected: None }, at)
     }
 
-    pub fn heard(&mut self, heard: RefundHeard) -> RefundNext {
-        match (self.at, heard) {
+    pub fn advance(&mut self, call_result: RefundCallResult) -> RefundNext {
+        match (self.at, call_result) {
             (_, Ok(Some(refunded))) => RefundNext::Known(refunded),
             (RefundCall::Find, Ok(None)) => match self.rejected.take() {
                 Some(reason) => RefundNext::Known(Refunded::Failed(reason)),
@@ -91,11 +91,11 @@ mod tests {
     /// The calls that follow from these results, and the last step.
     fn calls(
         (mut steps, first): (RefundSteps, RefundCall),
-        results: Vec<RefundHeard>,
+        results: Vec<RefundCallResult>,
     ) -> (Vec<RefundCall>, RefundNext) {
         let (mut made, mut last) = (vec![first], RefundNext::Known(Refunded::Pending));
         for result in results {
-            last = steps.heard(result);
+            last = steps.advance(result);
             match last {
                 RefundNext::Call(call) => made.push(call),
                 _ => break,
@@ -104,7 +104,7 @@ mod tests {
         (made, last)
     }
 
-    fn refused() -> RefundHeard {
+    fn refused() -> RefundCallResult {
         Err(ProviderError::Refused("amount_too_large".into()))
     }
 

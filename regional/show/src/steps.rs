@@ -73,7 +73,7 @@ pub enum Call {
 }
 
 /// The result of a call. `Ok(None)`: the provider has no payment with this id.
-pub type Heard = Result<Option<Charge>, ProviderError>;
+pub type CallResult = Result<Option<Charge>, ProviderError>;
 
 /// The next step after a result.
 #[derive(Debug)]
@@ -106,7 +106,7 @@ enum At {
     Charging,
     /// Querying a charge of unknown outcome. A query comes before a repetition because it is faster: if the
     /// first call timed out, a second one may hang too.
-    Asking,
+    Querying,
     Settling,
     Canceling,
     Hinted,
@@ -140,8 +140,8 @@ impl Steps {
         (Self::new(At::Hinted, "provider_timeout"), Call::Find)
     }
 
-    pub fn heard(&mut self, heard: Heard) -> Next {
-        match (self.at, heard) {
+    pub fn advance(&mut self, call_result: CallResult) -> Next {
+        match (self.at, call_result) {
             (At::Settling, Ok(Some(charge))) if self.is_overdue && charge.status == ChargeStatus::Pending => {
                 self.go(At::Canceling, Call::Cancel)
             }
@@ -161,12 +161,12 @@ impl Steps {
                 At::Charging,
                 Err(ProviderError::Refused(_) | ProviderError::Denied(_) | ProviderError::Busy(_)),
             ) => self.go(At::Settling, Call::Find),
-            (At::Charging, Ok(None) | Err(ProviderError::Unknown(_))) => self.go(At::Asking, Call::Find),
-            (At::Asking, Ok(None) | Err(_)) if self.tries < CHARGE_TRIES => {
+            (At::Charging, Ok(None) | Err(ProviderError::Unknown(_))) => self.go(At::Querying, Call::Find),
+            (At::Querying, Ok(None) | Err(_)) if self.tries < CHARGE_TRIES => {
                 self.tries += 1;
                 self.go(At::Charging, Call::Charge)
             }
-            (At::Asking, Ok(None) | Err(_)) => self.go(At::Settling, Call::Find),
+            (At::Querying, Ok(None) | Err(_)) => self.go(At::Settling, Call::Find),
             (At::Settling, Ok(None)) => self.go(At::Canceling, Call::Cancel),
             (At::Canceling, Ok(None)) => Next::Journal(Outcome::NotPrepared { reason: self.canceled.into() }),
             (At::Hinted, Ok(None)) => Next::Nothing,
@@ -237,11 +237,11 @@ pub fn waiting(show: &Show, late: Timestamp) -> Waiting {
 mod tests {
     use super::*;
 
-    fn charge(status: ChargeStatus) -> Heard {
+    fn charge(status: ChargeStatus) -> CallResult {
         Ok(Some(Charge { id: String::new(), status, reason: None, action_url: None }))
     }
 
-    fn unknown() -> Heard {
+    fn unknown() -> CallResult {
         Err(ProviderError::Unknown("lost".into()))
     }
 
@@ -249,10 +249,10 @@ mod tests {
         (Steps::new(At::Settling, "provider_timeout"), Call::Find)
     }
 
-    fn calls(mut steps: Steps, first: Call, answers: Vec<Heard>) -> (Vec<Call>, Next) {
+    fn calls(mut steps: Steps, first: Call, answers: Vec<CallResult>) -> (Vec<Call>, Next) {
         let (mut made, mut last) = (vec![first], Next::Nothing);
         for answer in answers {
-            last = steps.heard(answer);
+            last = steps.advance(answer);
             match last {
                 Next::Call(call) | Next::CallLater(call, _) => made.push(call),
                 _ => break,
@@ -312,7 +312,7 @@ mod tests {
         let (made, last) = calls(steps, first, vec![busy(), charge(ChargeStatus::Succeeded)]);
         assert!(matches!((&*made, last), ([Charge, Charge], Next::Journal(Outcome::Completed))));
         let (mut steps, _) = Steps::charge();
-        assert!(matches!(steps.heard(busy()), Next::CallLater(Charge, LONGEST_PAUSE)));
+        assert!(matches!(steps.advance(busy()), Next::CallLater(Charge, LONGEST_PAUSE)));
 
         let (steps, first) = Steps::charge();
         let (made, last) = calls(steps, first, (0..9).map(|_| busy()).collect());
@@ -353,7 +353,7 @@ mod tests {
         let (_, last) = settle(&stage, deadline, answers);
         assert!(matches!(last, Next::Journal(Outcome::Completed)));
 
-        stage.tell(crate::Command::CancelShow { reason: "no power".into() });
+        stage.execute(crate::Command::CancelShow { reason: "no power".into() });
         assert_eq!(payment_deadline(&stage.show, &stage.show.payments[&id]), stage.now);
     }
 }

@@ -7,8 +7,8 @@ use jiff::{SignedDuration, Timestamp};
 
 use crate::{
     Cancel, ChangeSeats, Command, CommandRecord, CommandRequest, Contact, Created, Decision, Event, Method,
-    Origin, Outcome, PlanRow, PlanSeat, PriceLine, RefundTier, Refusal, Reservation, Reserve, SeatStatus,
-    SeatType, Show, StartPayment, Wish, decide,
+    Origin, Outcome, PlanRow, PlanSeat, PriceLine, RefundTier, Refusal, Reservation, Reserve, SeatSelection,
+    SeatStatus, SeatType, Show, StartPayment, decide,
 };
 
 /// A journal of format 1 that contains every kind of event, one entry per line.
@@ -24,7 +24,7 @@ pub struct Stage {
 
 /// A test's request for a reservation.
 pub struct Wanted {
-    pub wish: Wish,
+    pub selection: SeatSelection,
     pub customer: Option<UserId>,
     pub contact: Option<Contact>,
     pub origin: Option<Origin>,
@@ -32,16 +32,16 @@ pub struct Wanted {
 }
 
 impl Wanted {
-    pub fn new(wish: Wish) -> Self {
-        Self { wish, customer: None, contact: None, origin: None, staff: None }
+    pub fn new(selection: SeatSelection) -> Self {
+        Self { selection, customer: None, contact: None, origin: None, staff: None }
     }
 
     pub fn seats(names: &[&str]) -> Self {
-        Self::new(Wish::Seats(names.iter().map(|s| ((*s).to_owned(), None)).collect()))
+        Self::new(SeatSelection::Seats(names.iter().map(|s| ((*s).to_owned(), None)).collect()))
     }
 
     pub fn best(count: usize) -> Self {
-        Self::new(Wish::Best { count, kind: None, category: None })
+        Self::new(SeatSelection::Best { count, kind: None, category: None })
     }
 }
 
@@ -124,10 +124,10 @@ impl Stage {
     }
 
     /// Decides a command, and appends its events as one entry.
-    pub fn ask(&mut self, asked: CommandRequest) -> Decision {
-        let decision = decide(&self.show, &asked, self.now);
+    pub fn submit(&mut self, request: CommandRequest) -> Decision {
+        let decision = decide(&self.show, &request, self.now);
         if let Decision::Do(events) = &decision {
-            let (by, key, trace) = (asked.by, asked.key, asked.trace);
+            let (by, key, trace) = (request.by, request.key, request.trace);
             self.append(CommandRecord { at: self.now, by, key, trace, from: None, events: events.clone() });
         }
         decision
@@ -139,8 +139,8 @@ impl Stage {
         self.journal.push(vec![group]);
     }
 
-    pub fn tell(&mut self, command: Command) -> Decision {
-        self.ask(CommandRequest { command, by: None, key: None, trace: None, from: None })
+    pub fn execute(&mut self, command: Command) -> Decision {
+        self.submit(CommandRequest { command, by: None, key: None, trace: None, from: None })
     }
 
     /// Advances the clock while no process leads the show, then appends the entry of a new leader.
@@ -155,22 +155,22 @@ impl Stage {
             from: None,
             events: vec![led],
         });
-        self.tell(Command::ExpireDue);
+        self.execute(Command::ExpireDue);
     }
 
     pub fn pass(&mut self, secs: i64) {
         self.now += SignedDuration::from_secs(secs);
-        self.tell(Command::ExpireDue);
+        self.execute(Command::ExpireDue);
     }
 
     pub fn reserve(&mut self, customer: UserId, seats: &[&str]) -> Result<ReservationId, Refusal> {
         let seats = seats.iter().map(|s| ((*s).to_owned(), None)).collect();
-        self.wish(Wanted { customer: Some(customer), ..Wanted::new(Wish::Seats(seats)) })
+        self.reserve_with(Wanted { customer: Some(customer), ..Wanted::new(SeatSelection::Seats(seats)) })
     }
 
-    pub fn wish(&mut self, wanted: Wanted) -> Result<ReservationId, Refusal> {
+    pub fn reserve_with(&mut self, wanted: Wanted) -> Result<ReservationId, Refusal> {
         let id = ReservationId::new(self.show.plan.facts.show, self.now, self.chance());
-        let Wanted { wish, customer, contact, origin, staff } = wanted;
+        let Wanted { selection, customer, contact, origin, staff } = wanted;
         let reference = "REF".to_owned();
         let by_staff = staff.is_some();
         let command = Command::Reserve(Reserve {
@@ -179,18 +179,18 @@ impl Stage {
             customer,
             contact,
             details: None,
-            wish,
+            selection,
             origin,
             by_staff,
         });
-        refused(self.ask(CommandRequest { command, by: staff, key: None, trace: None, from: None }))
+        refused(self.submit(CommandRequest { command, by: staff, key: None, trace: None, from: None }))
             .map(|()| id)
     }
 
     pub fn change(&mut self, reservation: ReservationId, seats: &[&str]) -> Result<(), Refusal> {
         let seats = seats.iter().map(|s| ((*s).to_owned(), None)).collect();
         let change = ChangeSeats { reservation, seats, by_staff: false };
-        refused(self.tell(Command::ChangeSeats(change)))
+        refused(self.execute(Command::ChangeSeats(change)))
     }
 
     pub fn start_payment(
@@ -201,13 +201,13 @@ impl Stage {
         let id = PaymentId::new(self.show.plan.facts.show, self.now, self.chance());
         let (token, chance) = (Some("tok".to_owned()), self.chance());
         let command = StartPayment { id, reservation, method, token, chance };
-        refused(self.tell(Command::StartPayment(command))).map(|()| id)
+        refused(self.execute(Command::StartPayment(command))).map(|()| id)
     }
 
     pub fn settle(&mut self, payment: PaymentId, outcome: Outcome) -> Decision {
         let refund = self.refund_id();
         let chance = self.chance();
-        self.tell(Command::SettlePayment { payment, outcome, chance, refund })
+        self.execute(Command::SettlePayment { payment, outcome, chance, refund })
     }
 
     pub fn refund_id(&mut self) -> RefundId {
@@ -222,7 +222,7 @@ impl Stage {
     ) -> Result<(), Refusal> {
         let refund = self.refund_id();
         let seats = seats.map(|names| names.iter().map(|n| (*n).to_owned()).collect());
-        refused(self.tell(Command::Cancel(Cancel { reservation, seats, by_staff, refund })))
+        refused(self.execute(Command::Cancel(Cancel { reservation, seats, by_staff, refund })))
     }
 
     pub fn buy(&mut self, customer: UserId, seats: &[&str]) -> (ReservationId, PaymentId) {

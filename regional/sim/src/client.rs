@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use common::{PaymentId, ReservationId, TicketId, UserId};
 use history::{Operation, Response};
-use show::{Command, CommandRequest, Key, Method, ReservationStatus, Reserve, Wish};
+use show::{Command, CommandRequest, Key, Method, ReservationStatus, Reserve, SeatSelection};
 use uuid::Uuid;
 
 use crate::event::{Event, Inquiry, ShowAnswer};
@@ -25,7 +25,7 @@ pub struct Client {
 
 struct Pending {
     show: u8,
-    asked: Inquiry,
+    request: Inquiry,
     what: &'static str,
     tries: u32,
     open: u32,
@@ -117,16 +117,16 @@ impl World {
         let user = self.clients[at].user;
         let show = u8::try_from(self.chance.below(self.setup.shows.into())).unwrap_or(0);
         let known = self.known(show, user);
-        let Some((what, asked)) = self.wish(show, user, &known) else {
+        let Some((what, request)) = self.choose_request(show, user, &known) else {
             let later = self.soon(self.setup.think.0, self.setup.think.1);
             self.queue.push(later, Event::Client(no));
             return;
         };
-        let asked = match asked {
+        let request = match request {
             None => Inquiry::Read,
             Some(command) => Inquiry::Command(Rc::new(self.with_key(user, command))),
         };
-        self.clients[at].pending = Some(Pending { show, asked, what, tries: 0, open: 0, unsettled: true });
+        self.clients[at].pending = Some(Pending { show, request, what, tries: 0, open: 0, unsettled: true });
         self.call(no);
         // A double click, possibly through another gateway.
         if self.chance.chance(40) && what != "read" {
@@ -162,9 +162,9 @@ impl World {
         let Some(pending) = &mut self.clients[at].pending else { return };
         pending.tries += 1;
         pending.open += 1;
-        let (show, asked, what) = (pending.show, pending.asked.clone(), pending.what);
-        let key = match &asked {
-            Inquiry::Command(asked) => asked.key.as_ref().map(|key| history::hex(&key.id)),
+        let (show, request, what) = (pending.show, pending.request.clone(), pending.what);
+        let key = match &request {
+            Inquiry::Command(request) => request.key.as_ref().map(|key| history::hex(&key.id)),
             Inquiry::Read => None,
         };
         let operation = self.history.len();
@@ -178,18 +178,18 @@ impl World {
             outcome: Response::Unknown,
         });
         let id = self.id();
-        self.trace.say(now, || format!("client {no}: {what} of show {show} by gateway {gateway}, call {id}"));
-        self.calls.insert(id, Call::new(no, operation, gateway, show, asked, now));
+        self.trace.log(now, || format!("client {no}: {what} of show {show} by gateway {gateway}, call {id}"));
+        self.calls.insert(id, Call::new(no, operation, gateway, show, request, now));
         let first = self.soon(0, 5);
         self.queue.push(first, Event::Again(id));
         self.queue.push(now + DEADLINE, Event::CallLost(id));
     }
 
     /// A call ended. The client may never receive the result.
-    pub fn client_hears(&mut self, call: &Call, ended: Ended) {
+    pub fn client_receives(&mut self, call: &Call, ended: Ended) {
         let now = self.now;
-        let unheard = self.chance.chance(10);
-        let response = match (unheard, ended) {
+        let is_lost = self.chance.chance(10);
+        let response = match (is_lost, ended) {
             (true, _) => {
                 self.counts.add("client: answer lost");
                 Response::Unknown
@@ -223,7 +223,7 @@ impl World {
         if is_answer && self.healed_at.is_some() {
             self.served_at[usize::from(call.show)].get_or_insert(now);
         }
-        self.trace.say(now, || format!("client {}: received {response:?}", call.client));
+        self.trace.log(now, || format!("client {}: received {response:?}", call.client));
         if let Some(operation) = self.history.get_mut(call.operation) {
             operation.end = now;
             operation.outcome = response;
@@ -256,13 +256,13 @@ impl World {
                 customer: Some(user),
                 contact: None,
                 details: None,
-                wish: Wish::Best { count: 1, kind: None, category: None },
+                selection: SeatSelection::Best { count: 1, kind: None, category: None },
                 origin: None,
                 by_staff: true,
             });
-            let asked = Inquiry::Command(Rc::new(self.with_key(user, command)));
-            let key = match &asked {
-                Inquiry::Command(asked) => asked.key.as_ref().map(|key| history::hex(&key.id)),
+            let request = Inquiry::Command(Rc::new(self.with_key(user, command)));
+            let key = match &request {
+                Inquiry::Command(request) => request.key.as_ref().map(|key| history::hex(&key.id)),
                 Inquiry::Read => None,
             };
             let operation = self.history.len();
@@ -277,7 +277,7 @@ impl World {
             });
             let id = self.id();
             let now = self.now;
-            self.calls.insert(id, Call::new(u32::MAX, operation, gateway, show, asked, now));
+            self.calls.insert(id, Call::new(u32::MAX, operation, gateway, show, request, now));
             self.queue.push(now, Event::Again(id));
             self.queue.push(now + DEADLINE, Event::CallLost(id));
         }

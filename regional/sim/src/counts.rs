@@ -48,26 +48,26 @@ impl Counts {
 
     pub fn request(&mut self, request: &Request<Sim>) {
         self.add(match request {
-            Request::Prepare { .. } => "ask: Prepare",
-            Request::Append(append) if append.entries.is_empty() => "ask: Append of nothing",
-            Request::Append(_) => "ask: Append",
-            Request::Extend(_) => "ask: Extend",
-            Request::Fetch { .. } => "ask: Fetch",
-            Request::Report { .. } => "ask: Report",
+            Request::Prepare { .. } => "request: Prepare",
+            Request::Append(append) if append.entries.is_empty() => "request: Append of nothing",
+            Request::Append(_) => "request: Append",
+            Request::Extend(_) => "request: Extend",
+            Request::Fetch { .. } => "request: Fetch",
+            Request::Report { .. } => "request: Report",
         });
     }
 
     pub fn answer(&mut self, answer: &Answer<Sim>) {
         self.add(match answer {
-            Answer::Promise { .. } => "say: Promise",
-            Answer::Appended { .. } => "say: Appended",
-            Answer::Mismatch { .. } => "say: Mismatch",
-            Answer::Refused { .. } => "say: Refused",
-            Answer::Entries { .. } => "say: Entries",
-            Answer::Reported { .. } => "say: Reported",
-            Answer::Unable(Unable::NotReplica) => "say: Unable, NotReplica",
-            Answer::Unable(Unable::Recovering) => "say: Unable, Recovering",
-            Answer::Unable(Unable::Unknown) => "say: Unable, Unknown",
+            Answer::Promise { .. } => "reply: Promise",
+            Answer::Appended { .. } => "reply: Appended",
+            Answer::Mismatch { .. } => "reply: Mismatch",
+            Answer::Refused { .. } => "reply: Refused",
+            Answer::Entries { .. } => "reply: Entries",
+            Answer::Reported { .. } => "reply: Reported",
+            Answer::Unable(Unable::NotReplica) => "reply: Unable, NotReplica",
+            Answer::Unable(Unable::Recovering) => "reply: Unable, Recovering",
+            Answer::Unable(Unable::Unknown) => "reply: Unable, Unknown",
             Answer::Unable(Unable::Malformed | Unable::Contradiction) => "answer: contradictory",
         });
     }
@@ -112,20 +112,20 @@ impl Counts {
 
 /// Every transition, refusal and fault that the short form must reach.
 pub const EXPECTED: &[&str] = &[
-    "ask: Prepare",
-    "ask: Append",
-    "ask: Append of nothing",
-    "ask: Extend",
-    "ask: Fetch",
-    "ask: Report",
-    "say: Promise",
-    "say: Appended",
-    "say: Mismatch",
-    "say: Refused",
-    "say: Entries",
-    "say: Reported",
-    "say: Unable, NotReplica",
-    "say: Unable, Recovering",
+    "request: Prepare",
+    "request: Append",
+    "request: Append of nothing",
+    "request: Extend",
+    "request: Fetch",
+    "request: Report",
+    "reply: Promise",
+    "reply: Appended",
+    "reply: Mismatch",
+    "reply: Refused",
+    "reply: Entries",
+    "reply: Reported",
+    "reply: Unable, NotReplica",
+    "reply: Unable, Recovering",
     "stop: Refused",
     "stop: OwnStore",
     "stop: Registry",

@@ -7,7 +7,7 @@ use replication::Entry;
 use show::{CommandRecord, CommandRequest, Decision, decide, due};
 
 use crate::event::{Ms, ProcessPlace, ProcessRun, ShowAnswer};
-use crate::host::{Answer, Asker, Batch, Hosted, LEASE, States, Waiting};
+use crate::host::{Answer, Batch, Hosted, LEASE, ReplyTo, States, Waiting};
 use crate::kind::Payload;
 use crate::process::wall;
 use crate::world::World;
@@ -15,15 +15,15 @@ use crate::world::World;
 const UNDER_WAY: usize = 3;
 
 impl World {
-    pub fn expire(&mut self, who: ProcessRun, show: u8) {
-        let (now, skew) = (self.now, self.processes[&who.at].skew);
-        let Some(hosted) = self.processes[&who.at].hosted.get(&show) else { return };
+    pub fn expire(&mut self, run_id: ProcessRun, show: u8) {
+        let (now, skew) = (self.now, self.processes[&run_id.at].skew);
+        let Some(hosted) = self.processes[&run_id.at].hosted.get(&show) else { return };
         let Some(states) = &hosted.states else { return };
         let waits = hosted.under_way.is_empty()
             && hosted.leader.committed() > 0
             && states.decided.next_deadline().is_some_and(|at| at <= wall(now, skew));
         if waits {
-            self.decide_batch(who.at, show, Vec::new());
+            self.decide_batch(run_id.at, show, Vec::new());
         }
     }
 
@@ -41,11 +41,11 @@ impl World {
         }
     }
 
-    fn decide_batch(&mut self, at: ProcessPlace, show: u8, messages: Vec<(Rc<CommandRequest>, Asker)>) {
+    fn decide_batch(&mut self, at: ProcessPlace, show: u8, messages: Vec<(Rc<CommandRequest>, ReplyTo)>) {
         let skew = self.processes[&at].skew;
         let clock = wall(self.now, skew);
         let Some(process) = self.processes.get_mut(&at) else { return };
-        let who = process.who();
+        let run_id = process.run_id();
         let Some(hosted) = process.hosted.get_mut(&show) else { return };
         let Some(states) = &mut hosted.states else { return };
         let now = clock.max(states.decided.last_at);
@@ -67,16 +67,16 @@ impl World {
                 &mut groups,
             );
         }
-        for (asked, asker) in messages {
-            let answer = match decide(&states.decided, &asked, now) {
+        for (request, reply_to) in messages {
+            let answer = match decide(&states.decided, &request, now) {
                 Decision::Do(events) => {
                     for event in &events {
                         self.counts.happened(event);
                     }
                     let group = CommandRecord {
                         at: now,
-                        by: asked.by,
-                        key: asked.key,
+                        by: request.by,
+                        key: request.key,
                         trace: None,
                         from: None,
                         events,
@@ -94,7 +94,7 @@ impl World {
                     Answer::Refused(refusal)
                 }
             };
-            waiting.push(Waiting { asker, answer, since: self.now });
+            waiting.push(Waiting { reply_to, answer, since: self.now });
         }
         if let Some(why) = wrong {
             self.fail("S1", format!("show {show}: a decision does not apply: {why}"));
@@ -105,7 +105,7 @@ impl World {
                 // These answers depend on entries that are not committed yet.
                 last.waiting.extend(waiting);
             } else {
-                self.answer_proven(who, show, 0, waiting);
+                self.answer_proven(run_id, show, 0, waiting);
             }
             return;
         }
@@ -120,11 +120,11 @@ impl World {
     }
 
     /// All entries up to `upto` are committed: applies them, answers callers, and starts payments.
-    pub fn committed(&mut self, who: ProcessRun, show: u8, upto: u64) {
+    pub fn committed(&mut self, run_id: ProcessRun, show: u8, upto: u64) {
         self.counts.add("lead: committed");
-        self.acknowledge(who.at, show, upto);
+        self.acknowledge(run_id.at, show, upto);
         loop {
-            let hosted = self.processes.get_mut(&who.at).and_then(|p| p.hosted.get_mut(&show));
+            let hosted = self.processes.get_mut(&run_id.at).and_then(|p| p.hosted.get_mut(&show));
             let Some(hosted) = hosted else { return };
             if hosted.under_way.front().is_none_or(|batch| batch.seq > upto) {
                 return;
@@ -136,30 +136,30 @@ impl World {
                 self.fail("S1", format!("show {show}: a committed entry does not apply"));
                 return;
             }
-            self.pay(who, show, &batch.groups);
-            self.answer_proven(who, show, batch.seq, batch.waiting);
+            self.pay(run_id, show, &batch.groups);
+            self.answer_proven(run_id, show, batch.seq, batch.waiting);
         }
     }
 
     /// Answers callers whose results are committed. No entry confirms a negative answer, so it waits for the
     /// proof that no other process led when it was decided.
-    fn answer_proven(&mut self, who: ProcessRun, show: u8, seq: u64, waiting: Vec<Waiting>) {
+    fn answer_proven(&mut self, run_id: ProcessRun, show: u8, seq: u64, waiting: Vec<Waiting>) {
         let is_no = |waiting: &Waiting| matches!(waiting.answer, Answer::Already | Answer::Refused(_));
         let (no, yes): (Vec<_>, Vec<_>) = waiting.into_iter().partition(is_no);
-        self.answer_all(who, show, seq, yes);
+        self.answer_all(run_id, show, seq, yes);
         if no.is_empty() {
             return;
         }
-        let Some(hosted) = self.processes.get_mut(&who.at).and_then(|p| p.hosted.get_mut(&show)) else {
+        let Some(hosted) = self.processes.get_mut(&run_id.at).and_then(|p| p.hosted.get_mut(&show)) else {
             return;
         };
         hosted.unproven.extend(no);
-        self.prove(who.at, show);
+        self.prove(run_id.at, show);
         let now = self.now;
         let waits = |hosted: &Hosted| !hosted.unproven.is_empty();
-        if self.processes[&who.at].hosted.get(&show).is_some_and(waits) {
+        if self.processes[&run_id.at].hosted.get(&show).is_some_and(waits) {
             self.counts.add("lead: refusal waits for proof");
-            self.on_leader(who.at, show, |leader| {
+            self.on_leader(run_id.at, show, |leader| {
                 leader.clock(now);
                 leader.resend_all()
             });
@@ -170,7 +170,7 @@ impl World {
     pub fn prove(&mut self, at: ProcessPlace, show: u8) {
         let now = self.now;
         let Some(process) = self.processes.get_mut(&at).filter(|process| process.is_up) else { return };
-        let who = process.who();
+        let run_id = process.run_id();
         let Some(hosted) = process.hosted.get_mut(&show).filter(|hosted| !hosted.unproven.is_empty()) else {
             return;
         };
@@ -180,19 +180,19 @@ impl World {
         let old: Vec<Waiting> = unproven.extract_if(.., |waiting| now > waiting.since + LEASE).collect();
         if let Some(since) = proven.iter().map(|waiting| waiting.since).max() {
             self.counts.add("lead: a no was proven");
-            self.check_known(who, show, since);
-            self.answer_all(who, show, 0, proven);
+            self.check_known(run_id, show, since);
+            self.answer_all(run_id, show, 0, proven);
         }
-        for Waiting { asker, .. } in old {
+        for Waiting { reply_to, .. } in old {
             self.counts.add("lead: a no was not proven");
-            self.answer(who, asker, ShowAnswer::Unavailable);
+            self.answer(run_id, reply_to, ShowAnswer::Unavailable);
         }
     }
 
     /// Checks that a leader that refuses, or answers a read without a stamp, knows everything that was
     /// committed by `at`.
-    pub fn check_known(&mut self, who: ProcessRun, show: u8, at: Ms) {
-        let Some(hosted) = self.processes[&who.at].hosted.get(&show) else { return };
+    pub fn check_known(&mut self, run_id: ProcessRun, show: u8, at: Ms) {
+        let Some(hosted) = self.processes[&run_id.at].hosted.get(&show) else { return };
         let (known, ballot) = (hosted.leader.committed(), hosted.leader.ballot());
         let missing = self.truths[usize::from(show)].missing_since(known);
         if let Some(missing) = missing.filter(|missing| *missing < at) {
@@ -203,12 +203,12 @@ impl World {
         }
     }
 
-    fn answer_all(&mut self, who: ProcessRun, show: u8, at: u64, all: Vec<Waiting>) {
-        let Some(hosted) = self.processes[&who.at].hosted.get(&show) else { return };
+    fn answer_all(&mut self, run_id: ProcessRun, show: u8, at: u64, all: Vec<Waiting>) {
+        let Some(hosted) = self.processes[&run_id.at].hosted.get(&show) else { return };
         let epoch = hosted.leader.ballot().epoch;
-        let response: Vec<(Asker, ShowAnswer)> = all
+        let response: Vec<(ReplyTo, ShowAnswer)> = all
             .into_iter()
-            .map(|Waiting { asker, answer, .. }| {
+            .map(|Waiting { reply_to, answer, .. }| {
                 let response = match answer {
                     Answer::Group { index, repeated } => {
                         let index = u32::try_from(index).unwrap_or(u32::MAX);
@@ -224,11 +224,11 @@ impl World {
                     Answer::Already => ShowAnswer::Already,
                     Answer::Refused(refusal) => ShowAnswer::Refused { refusal },
                 };
-                (asker, response)
+                (reply_to, response)
             })
             .collect();
-        for (asker, response) in response {
-            self.answer(who, asker, response);
+        for (reply_to, response) in response {
+            self.answer(run_id, reply_to, response);
         }
     }
 }

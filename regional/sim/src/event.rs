@@ -73,7 +73,7 @@ pub enum Event {
 #[derive(Clone, Debug)]
 pub enum Message {
     Replication { from: ProcessRun, show: u8, request: Request<Sim> },
-    Request { call: u64, attempt: u32, show: u8, asked: Inquiry },
+    Request { call: u64, attempt: u32, show: u8, request: Inquiry },
     Webhook { payment: PaymentId },
 }
 
@@ -89,7 +89,7 @@ pub enum ProcessEvent {
     Tick,
     Heartbeat,
     Reconcile,
-    Say {
+    Reply {
         region: u8,
         show: u8,
         reply: Reply<Sim>,
@@ -151,7 +151,7 @@ pub enum ProviderRecord {
 /// One transaction in a region's store.
 #[derive(Clone, Debug)]
 pub struct Operation {
-    pub who: ProcessRun,
+    pub run_id: ProcessRun,
     /// The connection's generation. Operations of earlier connections are lost.
     pub generation: u32,
     pub show: u8,
@@ -177,9 +177,9 @@ pub enum StoreWork {
 #[derive(Clone, Debug)]
 pub enum ToRegistry {
     Command { from: Option<ProcessRun>, command: Box<Command> },
-    Heartbeat { who: ProcessRun, incarnation: u64, healthy: bool, whole: bool, position: u64 },
-    Identify { who: ProcessRun, generation: u32 },
-    ReadShow { who: ProcessRun, show: u8 },
+    Heartbeat { run_id: ProcessRun, incarnation: u64, healthy: bool, whole: bool, position: u64 },
+    Identify { run_id: ProcessRun, generation: u32 },
+    ReadShow { run_id: ProcessRun, show: u8 },
 }
 
 /// The result of one attempt of a gateway.

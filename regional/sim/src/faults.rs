@@ -102,7 +102,7 @@ impl World {
 
     pub fn strike(&mut self, no: usize) {
         let fault = self.faults[no].clone();
-        self.trace.say(self.now, || format!("FAULT {fault:?}"));
+        self.trace.log(self.now, || format!("FAULT {fault:?}"));
         self.counts.add(name(&fault));
         let mut until = self.soon(200, 8_000);
         match &fault {
@@ -239,7 +239,7 @@ impl World {
     /// Ends all faults. From now on every show must be served.
     pub fn heal_all(&mut self) {
         let now = self.now;
-        self.trace.say(now, || "everything heals".to_owned());
+        self.trace.log(now, || "everything heals".to_owned());
         self.healed_at = Some(now);
         self.cuts.clear();
         self.slow.clear();

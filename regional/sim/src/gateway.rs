@@ -19,7 +19,7 @@ pub struct Call {
     pub operation: usize,
     pub gateway: u8,
     pub show: u8,
-    pub asked: Inquiry,
+    pub request: Inquiry,
     pub deadline: Ms,
     nth: u32,
     tries: u32,
@@ -40,13 +40,13 @@ pub enum Ended {
 }
 
 impl Call {
-    pub fn new(client: u32, operation: usize, gateway: u8, show: u8, asked: Inquiry, now: Ms) -> Self {
+    pub fn new(client: u32, operation: usize, gateway: u8, show: u8, request: Inquiry, now: Ms) -> Self {
         Self {
             client,
             operation,
             gateway,
             show,
-            asked,
+            request,
             deadline: now + DEADLINE,
             nth: 0,
             tries: 0,
@@ -84,7 +84,7 @@ impl World {
         let Some(call) = self.calls.get_mut(&id) else { return };
         call.nth += 1;
         let (show, nth, avoid) = (call.show, call.nth, call.avoid);
-        let asked = call.asked.clone();
+        let request = call.request.clone();
         let home = ProcessPlace {
             region: self.names.region(&self.facts[usize::from(show)].home).unwrap_or(0),
             slot: 0,
@@ -107,7 +107,7 @@ impl World {
             self.queue.push(later, unreachable);
             return;
         }
-        let message = Message::Request { call: id, attempt: nth, show, asked };
+        let message = Message::Request { call: id, attempt: nth, show, request };
         if !self.send(from, to, Event::Arrives(at, message)) {
             let broken = Event::ToGateway(id, Attempt { nth, outcome: Outcome::Broken });
             let later = self.soon(1, 200);
@@ -131,16 +131,16 @@ impl World {
         }
     }
 
-    pub fn gateway_hears(&mut self, id: u64, attempt: Attempt) {
+    pub fn gateway_receives(&mut self, id: u64, attempt: Attempt) {
         let now = self.now;
         let Some(call) = self.calls.get_mut(&id) else { return };
         if call.nth != attempt.nth {
             return;
         }
-        let asked_at = call.upstream.take();
+        let sent_to = call.upstream.take();
         match attempt.outcome {
             Outcome::Answered(ShowAnswer::NotOwner { owner, epoch }) => {
-                self.not_owner(id, asked_at, owner, epoch)
+                self.not_owner(id, sent_to, owner, epoch)
             }
             Outcome::Answered(ShowAnswer::Unknown) => {
                 self.counts.add("gateway: unknown");
@@ -157,7 +157,7 @@ impl World {
             Outcome::Answered(response) => self.end_call(id, Ended::Answered(response)),
             Outcome::Unreachable => {
                 self.counts.add("gateway: unreachable");
-                call.avoid = asked_at;
+                call.avoid = sent_to;
                 let ended = if call.may_have_acted { Ended::Unknown } else { Ended::NotDone };
                 if !self.again(id) {
                     self.end_call(id, ended);
@@ -165,7 +165,7 @@ impl World {
             }
             Outcome::Broken => {
                 self.counts.add("gateway: broken");
-                call.avoid = asked_at;
+                call.avoid = sent_to;
                 call.may_have_acted = true;
                 if !self.again(id) {
                     self.end_call(id, Ended::Unknown);
@@ -176,13 +176,13 @@ impl World {
     }
 
     /// A 421: nothing was done. Sends the request to the owner, or waits for an update from the registry.
-    fn not_owner(&mut self, id: u64, asked: Option<ProcessPlace>, owner: u8, epoch: u64) {
+    fn not_owner(&mut self, id: u64, sent_to: Option<ProcessPlace>, owner: u8, epoch: u64) {
         let now = self.now;
         self.counts.add("gateway: not the owner");
         let Some(call) = self.calls.get_mut(&id) else { return };
         let view = &mut self.gateways[usize::from(call.gateway)];
-        let asked = asked.map(|at| at.region);
-        if Some(owner) != asked {
+        let sent_to = sent_to.map(|at| at.region);
+        if Some(owner) != sent_to {
             let owner = self.names.regions[usize::from(owner)].clone();
             if let Some(mut record) = view.shows.get(&call.show).cloned().filter(|r| r.epoch <= epoch) {
                 (record.owner, record.epoch) = (owner, epoch);
@@ -191,7 +191,7 @@ impl World {
         }
         let known = view.shows.get(&call.show).and_then(|record| self.names.region(&record.owner));
         let ended = if call.may_have_acted { Ended::Unknown } else { Ended::NotDone };
-        if known != asked {
+        if known != sent_to {
             call.hops += 1;
             if call.hops > MAX_HOPS {
                 self.counts.add("gateway: too many hops");
@@ -242,6 +242,6 @@ impl World {
 
     fn end_call(&mut self, id: u64, ended: Ended) {
         let Some(call) = self.calls.remove(&id) else { return };
-        self.client_hears(&call, ended);
+        self.client_receives(&call, ended);
     }
 }

@@ -19,7 +19,7 @@ use crate::world::World;
 
 /// An attempt to lead is abandoned after this time.
 const PATIENCE: Ms = 4_000;
-const NUDGE: Ms = 500;
+const RESEND_AFTER: Ms = 500;
 /// How long a leader may refuse commands, and answer reads without a stamp, after a majority has answered it.
 pub const LEASE: Ms = 2_000;
 
@@ -27,14 +27,14 @@ pub const LEASE: Ms = 2_000;
 pub struct Hosted {
     pub leader: Leader<Sim>,
     pub since: Ms,
-    nudged: Ms,
+    resent_at: Ms,
     /// Set once the log is chosen and folded.
     pub states: Option<States>,
     /// The whole log, as it was chosen and extended.
     pub log: Vec<Entry<Sim>>,
-    pub mailbox: Vec<(Rc<CommandRequest>, Asker)>,
+    pub mailbox: Vec<(Rc<CommandRequest>, ReplyTo)>,
     /// The caller that found the show without a leader.
-    begun_by: Asker,
+    begun_by: ReplyTo,
     pub under_way: VecDeque<Batch>,
     /// Negative answers that wait for the proof that no other process leads.
     pub unproven: Vec<Waiting>,
@@ -47,7 +47,7 @@ pub struct States {
 
 /// A caller, its answer, and when the answer was decided.
 pub struct Waiting {
-    pub asker: Asker,
+    pub reply_to: ReplyTo,
     pub answer: Answer,
     pub since: Ms,
 }
@@ -59,10 +59,10 @@ pub struct Batch {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Asker {
+pub enum ReplyTo {
     Call { call: u64, attempt: u32 },
     Job(u64),
-    Nobody,
+    Discard,
 }
 
 /// The answer that a caller receives once its batch is committed.
@@ -75,37 +75,43 @@ pub enum Answer {
 
 impl World {
     /// A request about a show reached this process.
-    pub fn asked(&mut self, who: ProcessRun, call: u64, attempt: u32, show: u8, asked: Inquiry) {
-        let asker = Asker::Call { call, attempt };
+    pub fn handle_call(&mut self, run_id: ProcessRun, call: u64, attempt: u32, show: u8, request: Inquiry) {
+        let reply_to = ReplyTo::Call { call, attempt };
         if let Some(patience) = self.setup.patience {
-            let timed_out = Event::For(who, ProcessEvent::TimedOut { show, call, attempt });
+            let timed_out = Event::For(run_id, ProcessEvent::TimedOut { show, call, attempt });
             self.queue.push(self.now + patience, timed_out);
         }
-        self.trace.say(self.now, || format!("{who:?} receives call {call}, attempt {attempt}"));
-        match asked {
-            Inquiry::Command(asked) => self.ask(who, show, asked, asker),
-            Inquiry::Read => self.read(who, show, asker),
+        self.trace.log(self.now, || format!("{run_id:?} receives call {call}, attempt {attempt}"));
+        match request {
+            Inquiry::Command(request) => self.enqueue_command(run_id, show, request, reply_to),
+            Inquiry::Read => self.read(run_id, show, reply_to),
         }
     }
 
-    pub fn ask(&mut self, who: ProcessRun, show: u8, asked: Rc<CommandRequest>, asker: Asker) {
-        if let Err(response) = self.host(who, show, asker) {
-            self.answer(who, asker, response);
+    pub fn enqueue_command(
+        &mut self,
+        run_id: ProcessRun,
+        show: u8,
+        request: Rc<CommandRequest>,
+        reply_to: ReplyTo,
+    ) {
+        if let Err(response) = self.host(run_id, show, reply_to) {
+            self.answer(run_id, reply_to, response);
             return;
         }
-        if let Some(hosted) = self.processes.get_mut(&who.at).and_then(|p| p.hosted.get_mut(&show)) {
-            hosted.mailbox.push((asked, asker));
+        if let Some(hosted) = self.processes.get_mut(&run_id.at).and_then(|p| p.hosted.get_mut(&show)) {
+            hosted.mailbox.push((request, reply_to));
         }
-        self.decide_all(who.at, show);
+        self.decide_all(run_id.at, show);
     }
 
-    fn read(&mut self, who: ProcessRun, show: u8, asker: Asker) {
-        if let Err(response) = self.host(who, show, asker) {
-            self.answer(who, asker, response);
+    fn read(&mut self, run_id: ProcessRun, show: u8, reply_to: ReplyTo) {
+        if let Err(response) = self.host(run_id, show, reply_to) {
+            self.answer(run_id, reply_to, response);
             return;
         }
         let now = self.now;
-        let response = match self.processes[&who.at].hosted.get(&show) {
+        let response = match self.processes[&run_id.at].hosted.get(&show) {
             Some(Hosted { leader, states: Some(states), .. }) if leader.committed() > 0 => {
                 let stamped = !leader.holds_lease(now, LEASE);
                 ShowAnswer::Read { epoch: leader.ballot().epoch, seq: states.committed.seq, stamped }
@@ -113,29 +119,33 @@ impl World {
             _ => ShowAnswer::Unavailable,
         };
         if matches!(response, ShowAnswer::Read { stamped: false, .. }) {
-            self.check_known(who, show, now.saturating_sub(LEASE));
+            self.check_known(run_id, show, now.saturating_sub(LEASE));
         }
-        self.answer(who, asker, response);
+        self.answer(run_id, reply_to, response);
     }
 
     /// Ensures that this process leads the show, or tries to. Err: why it does not.
-    fn host(&mut self, who: ProcessRun, show: u8, asker: Asker) -> Result<(), ShowAnswer> {
-        let process = &self.processes[&who.at];
+    fn host(&mut self, run_id: ProcessRun, show: u8, reply_to: ReplyTo) -> Result<(), ShowAnswer> {
+        let process = &self.processes[&run_id.at];
         let Some(record) = process.view.shows.get(&show) else { return Err(ShowAnswer::Unavailable) };
         let owner = self.names.region(&record.owner).unwrap_or(0);
-        if owner != who.at.region {
+        if owner != run_id.at.region {
             return Err(ShowAnswer::NotOwner { owner, epoch: record.epoch });
         }
         if !process.hosted.contains_key(&show) {
-            self.try_to_lead(who, show, asker);
+            self.try_to_lead(run_id, show, reply_to);
         }
-        if self.processes[&who.at].hosted.contains_key(&show) { Ok(()) } else { Err(ShowAnswer::Unavailable) }
+        if self.processes[&run_id.at].hosted.contains_key(&show) {
+            Ok(())
+        } else {
+            Err(ShowAnswer::Unavailable)
+        }
     }
 
-    fn try_to_lead(&mut self, who: ProcessRun, show: u8, begun_by: Asker) {
+    fn try_to_lead(&mut self, run_id: ProcessRun, show: u8, begun_by: ReplyTo) {
         let now = self.now;
         let rules = self.rules;
-        let Some(process) = self.alive(who) else { return };
+        let Some(process) = self.alive(run_id) else { return };
         let (Some(record), true) = (process.view.shows.get(&show).cloned(), process.session.is_some()) else {
             return;
         };
@@ -152,18 +162,18 @@ impl World {
             (0..self.setup.regions).map(|no| (no, known.get(&no).copied().unwrap_or(0))).collect();
         let term = Term {
             ballot,
-            own: who.at.region,
+            own: run_id.at.region,
             replicas: self.names.regions_of(&record.replicas),
             prior: self.names.regions_of(&record.prior),
             incarnations,
         };
         self.counts.add("lead: try");
-        self.trace.say(now, || format!("{who:?} tries to lead show {show} with {ballot:?}"));
+        self.trace.log(now, || format!("{run_id:?} tries to lead show {show} with {ballot:?}"));
         let (leader, effects) = Leader::start(rules, self.limits(), term);
         let hosted = Hosted {
             leader,
             since: now,
-            nudged: now,
+            resent_at: now,
             states: None,
             log: Vec::new(),
             mailbox: Vec::new(),
@@ -171,78 +181,80 @@ impl World {
             under_way: VecDeque::new(),
             unproven: Vec::new(),
         };
-        if let Some(process) = self.alive(who) {
+        if let Some(process) = self.alive(run_id) {
             process.hosted.insert(show, hosted);
         }
-        self.carry_out(who.at, show, effects);
+        self.carry_out(run_id.at, show, effects);
     }
 
     /// A caller timed out. Its command is dropped if it was not decided; the attempt to lead the show
     /// continues.
-    pub fn timed_out(&mut self, who: ProcessRun, show: u8, asker: Asker) {
-        let Some(hosted) = self.alive(who).and_then(|process| process.hosted.get_mut(&show)) else { return };
+    pub fn timed_out(&mut self, run_id: ProcessRun, show: u8, reply_to: ReplyTo) {
+        let Some(hosted) = self.alive(run_id).and_then(|process| process.hosted.get_mut(&show)) else {
+            return;
+        };
         let had = hosted.mailbox.len();
-        hosted.mailbox.retain(|(_, waiting)| *waiting != asker);
+        hosted.mailbox.retain(|(_, waiting)| *waiting != reply_to);
         if hosted.mailbox.len() < had {
             self.counts.add("host: a caller timed out");
-            self.answer(who, asker, ShowAnswer::Unavailable);
+            self.answer(run_id, reply_to, ShowAnswer::Unavailable);
         }
         if self.setup.callers_cancel() {
-            self.cancel_attempt_of(who, show, asker);
+            self.cancel_attempt_of(run_id, show, reply_to);
         }
     }
 
     /// The defect that [`crate::Emphasis::TimeoutsCancel`] reintroduces: the attempt ends with its caller,
     /// and the next caller in the queue, which has little time left, starts another.
-    fn cancel_attempt_of(&mut self, who: ProcessRun, show: u8, asker: Asker) {
-        let Some(process) = self.alive(who) else { return };
-        let is_own = |hosted: &Hosted| !hosted.leader.is_leading() && hosted.begun_by == asker;
+    fn cancel_attempt_of(&mut self, run_id: ProcessRun, show: u8, reply_to: ReplyTo) {
+        let Some(process) = self.alive(run_id) else { return };
+        let is_own = |hosted: &Hosted| !hosted.leader.is_leading() && hosted.begun_by == reply_to;
         if !process.hosted.get(&show).is_some_and(is_own) {
             return;
         }
         let Some(canceled) = process.hosted.remove(&show) else { return };
-        for (asked, next) in canceled.mailbox {
-            self.ask(who, show, asked, next);
+        for (request, next) in canceled.mailbox {
+            self.enqueue_command(run_id, show, request, next);
         }
     }
 
     /// Does the periodic work for every show that is led here, and for those that should be.
-    pub fn drive(&mut self, who: ProcessRun) {
+    pub fn drive(&mut self, run_id: ProcessRun) {
         let now = self.now;
         for show in 0..self.setup.shows {
-            let Some(process) = self.alive(who) else { return };
+            let Some(process) = self.alive(run_id) else { return };
             let Some(hosted) = process.hosted.get_mut(&show) else {
-                self.lead_in_background(who, show);
+                self.lead_in_background(run_id, show);
                 continue;
             };
             let leads = hosted.leader.is_leading();
             if !leads && now > hosted.since + PATIENCE {
                 self.counts.add("lead: gave up");
-                self.rest(who.at, show);
-                self.stand_down(who.at, show);
-            } else if !leads && now >= hosted.nudged + NUDGE {
-                hosted.nudged = now;
-                self.on_leader(who.at, show, Leader::resend_all);
+                self.rest(run_id.at, show);
+                self.stand_down(run_id.at, show);
+            } else if !leads && now >= hosted.resent_at + RESEND_AFTER {
+                hosted.resent_at = now;
+                self.on_leader(run_id.at, show, Leader::resend_all);
             } else if leads {
-                self.on_leader(who.at, show, |leader| leader.tick(now));
-                self.decide_all(who.at, show);
-                self.expire(who, show);
-                self.prove(who.at, show);
+                self.on_leader(run_id.at, show, |leader| leader.tick(now));
+                self.decide_all(run_id.at, show);
+                self.expire(run_id, show);
+                self.prove(run_id.at, show);
             }
         }
     }
 
     /// New owners lead without a request, so that returning replicas catch up. Of a region's processes, the
     /// one leads to which the gateways send the show's requests.
-    fn lead_in_background(&mut self, who: ProcessRun, show: u8) {
+    fn lead_in_background(&mut self, run_id: ProcessRun, show: u8) {
         if self.setup.callers_cancel() {
             return;
         }
-        let process = &self.processes[&who.at];
+        let process = &self.processes[&run_id.at];
         let Some(record) = process.view.shows.get(&show) else { return };
-        let own = self.names.region(&record.owner) == Some(who.at.region);
-        if own && process.view.place(&self.names, who.at.region, show) == Some(who.at) {
-            self.try_to_lead(who, show, Asker::Nobody);
+        let own = self.names.region(&record.owner) == Some(run_id.at.region);
+        if own && process.view.place(&self.names, run_id.at.region, show) == Some(run_id.at) {
+            self.try_to_lead(run_id, show, ReplyTo::Discard);
         }
     }
 
@@ -267,68 +279,68 @@ impl World {
     }
 
     /// An answer arrived, from the local store or a peer.
-    pub fn heard(&mut self, who: ProcessRun, region: u8, show: u8, reply: Reply<Sim>) {
+    pub fn handle_reply(&mut self, run_id: ProcessRun, region: u8, show: u8, reply: Reply<Sim>) {
         self.counts.answer(&reply.answer);
-        self.trace.say(self.now, || {
+        self.trace.log(self.now, || {
             format!(
-                "{who:?} receives for show {show} from region {region}: {:?} {}",
+                "{run_id:?} receives for show {show} from region {region}: {:?} {}",
                 reply.ballot,
                 trace::short(&reply.answer)
             )
         });
-        if let Some(process) = self.alive(who)
+        if let Some(process) = self.alive(run_id)
             && let replication::Answer::Refused { promised } = &reply.answer
         {
             process.beyond = process.beyond.max(promised.attempt);
         }
         let ballot = reply.ballot;
         if ballot.session == 0 {
-            self.reported(who, region, show, reply);
+            self.reported(run_id, region, show, reply);
             return;
         }
-        self.on_leader(who.at, show, |leader| leader.answered(&region, reply));
-        self.prove(who.at, show);
-        self.decide_all(who.at, show);
+        self.on_leader(run_id.at, show, |leader| leader.answered(&region, reply));
+        self.prove(run_id.at, show);
+        self.decide_all(run_id.at, show);
     }
 
-    pub fn own_unknown(&mut self, who: ProcessRun, show: u8, ballot: Ballot) {
-        self.on_leader(who.at, show, |leader| {
+    pub fn own_unknown(&mut self, run_id: ProcessRun, show: u8, ballot: Ballot) {
+        self.on_leader(run_id.at, show, |leader| {
             if leader.ballot() == ballot { leader.own_unknown() } else { Vec::new() }
         });
         // If the result of a fold was lost, the attempt starts again.
-        let chosen = self.processes[&who.at].hosted.get(&show).is_some_and(|hosted| {
+        let chosen = self.processes[&run_id.at].hosted.get(&show).is_some_and(|hosted| {
             hosted.leader.is_chosen() && hosted.leader.ballot() == ballot && hosted.states.is_none()
         });
         if chosen {
-            self.rest(who.at, show);
-            self.stand_down(who.at, show);
+            self.rest(run_id.at, show);
+            self.stand_down(run_id.at, show);
         }
     }
 
     pub fn carry_out(&mut self, at: ProcessPlace, show: u8, effects: Vec<Effect<Sim>>) {
         for effect in effects {
             let Some(process) = self.processes.get(&at).filter(|process| process.is_up) else { return };
-            let who = process.who();
+            let run_id = process.run_id();
             match effect {
                 Effect::Send { to, request } if to == at.region => {
                     self.counts.request(&request);
-                    self.submit(who, show, StoreWork::Own(request));
+                    self.submit(run_id, show, StoreWork::Own(request));
                 }
                 Effect::Send { to, request } => {
                     self.counts.request(&request);
-                    self.send_to_peer(who, to, show, request);
+                    self.send_to_peer(run_id, to, show, request);
                 }
                 Effect::Chosen { last } => {
                     self.counts.add("lead: chosen");
                     let hosted = self.processes.get(&at).and_then(|process| process.hosted.get(&show));
                     let Some(ballot) = hosted.map(|hosted| hosted.leader.ballot()) else { return };
-                    self.submit(who, show, StoreWork::Fold { ballot, last });
+                    self.submit(run_id, show, StoreWork::Fold { ballot, last });
                 }
-                Effect::Committed { upto } => self.committed(who, show, upto),
+                Effect::Committed { upto } => self.committed(run_id, show, upto),
                 Effect::Settled { epoch } => {
                     let show = self.names.shows[usize::from(show)];
                     let command = Box::new(raft::state::Command::Settled { show, epoch });
-                    let message = crate::event::ToRegistry::Command { from: Some(who), command };
+                    let message = crate::event::ToRegistry::Command { from: Some(run_id), command };
                     self.send(Place::Region(at.region), Place::Registry, Event::ToRegistry(message));
                 }
                 Effect::Stopped(why) => self.stopped(at, show, &why),
@@ -337,11 +349,13 @@ impl World {
     }
 
     /// Sends a request to a process of the region that is alive, as far as this process knows.
-    pub fn send_to_peer(&mut self, who: ProcessRun, to: u8, show: u8, request: Request<Sim>) {
-        let Some(at) = self.processes[&who.at].view.place(&self.names, to, show) else { return };
-        self.trace.say(self.now, || format!("{who:?} to {at:?}, show {show}: {}", trace::asks(&request)));
-        let message = Message::Replication { from: who, show, request };
-        self.send(Place::Region(who.at.region), Place::Region(to), Event::Arrives(at, message));
+    pub fn send_to_peer(&mut self, run_id: ProcessRun, to: u8, show: u8, request: Request<Sim>) {
+        let Some(at) = self.processes[&run_id.at].view.place(&self.names, to, show) else { return };
+        self.trace.log(self.now, || {
+            format!("{run_id:?} to {at:?}, show {show}: {}", trace::describe_request(&request))
+        });
+        let message = Message::Replication { from: run_id, show, request };
+        self.send(Place::Region(run_id.at.region), Place::Region(to), Event::Arrives(at, message));
     }
 
     pub fn stand_down(&mut self, at: ProcessPlace, show: u8) {
@@ -357,30 +371,30 @@ impl World {
         }
         self.rest(at, show);
         let Some(process) = self.processes.get_mut(&at) else { return };
-        let who = process.who();
+        let run_id = process.run_id();
         let Some(hosted) = process.hosted.remove(&show) else { return };
-        self.trace.say(self.now, || format!("{who:?} stops leading show {show}: {why:?}"));
-        for Waiting { asker, .. } in hosted.under_way.into_iter().flat_map(|batch| batch.waiting) {
-            self.answer(who, asker, ShowAnswer::Unknown);
+        self.trace.log(self.now, || format!("{run_id:?} stops leading show {show}: {why:?}"));
+        for Waiting { reply_to, .. } in hosted.under_way.into_iter().flat_map(|batch| batch.waiting) {
+            self.answer(run_id, reply_to, ShowAnswer::Unknown);
         }
-        for (_, asker) in hosted.mailbox {
-            self.answer(who, asker, ShowAnswer::Unavailable);
+        for (_, reply_to) in hosted.mailbox {
+            self.answer(run_id, reply_to, ShowAnswer::Unavailable);
         }
         // A negative answer that is not sent: nothing was done in either case.
-        for Waiting { asker, .. } in hosted.unproven {
-            self.answer(who, asker, ShowAnswer::Unavailable);
+        for Waiting { reply_to, .. } in hosted.unproven {
+            self.answer(run_id, reply_to, ShowAnswer::Unavailable);
         }
     }
 
     /// The chosen log was read: folds it, and begins to lead.
-    pub fn folded(&mut self, who: ProcessRun, show: u8, ballot: Ballot, log: Option<Vec<Entry<Sim>>>) {
-        let (now, skew) = (self.now, self.processes[&who.at].skew);
-        let hosted = self.processes[&who.at].hosted.get(&show);
+    pub fn folded(&mut self, run_id: ProcessRun, show: u8, ballot: Ballot, log: Option<Vec<Entry<Sim>>>) {
+        let (now, skew) = (self.now, self.processes[&run_id.at].skew);
+        let hosted = self.processes[&run_id.at].hosted.get(&show);
         if !hosted.is_some_and(|hosted| hosted.leader.ballot() == ballot && hosted.leader.is_chosen()) {
             return;
         }
         let Some(mut log) = log else {
-            self.on_leader(who.at, show, |leader| leader.stop(Why::OwnStore));
+            self.on_leader(run_id.at, show, |leader| leader.stop(Why::OwnStore));
             return;
         };
         let state = match self.truths[usize::from(show)].fold(&log) {
@@ -413,8 +427,8 @@ impl World {
         }
         let Some(decided) = decided else { return };
         self.counts.add("lead: began");
-        self.trace.say(now, || format!("{who:?} leads show {show} from {} on", log.len()));
-        let Some(hosted) = self.processes.get_mut(&who.at).and_then(|p| p.hosted.get_mut(&show)) else {
+        self.trace.log(now, || format!("{run_id:?} leads show {show} from {} on", log.len()));
+        let Some(hosted) = self.processes.get_mut(&run_id.at).and_then(|p| p.hosted.get_mut(&show)) else {
             return;
         };
         // Nothing is visible before the first entry is committed.
@@ -427,18 +441,18 @@ impl World {
                 effects.extend(more);
             }
         }
-        self.carry_out(who.at, show, effects);
-        self.decide_all(who.at, show);
+        self.carry_out(run_id.at, show, effects);
+        self.decide_all(run_id.at, show);
     }
 
-    pub fn answer(&mut self, who: ProcessRun, asker: Asker, response: ShowAnswer) {
-        match asker {
-            Asker::Nobody => {}
-            Asker::Job(job) => self.job_heard(who, job, response),
-            Asker::Call { call, attempt } => {
+    pub fn answer(&mut self, run_id: ProcessRun, reply_to: ReplyTo, response: ShowAnswer) {
+        match reply_to {
+            ReplyTo::Discard => {}
+            ReplyTo::Job(job) => self.job_receives(run_id, job, response),
+            ReplyTo::Call { call, attempt } => {
                 let Some(region) = self.calls.get(&call).map(|call| call.gateway) else { return };
                 let outcome = crate::event::Attempt { nth: attempt, outcome: Outcome::Answered(response) };
-                let (from, to) = (Place::Region(who.at.region), Place::Region(region));
+                let (from, to) = (Place::Region(run_id.at.region), Place::Region(region));
                 let arrives = self.send(from, to, Event::ToGateway(call, outcome));
                 if !arrives && self.is_open(from, to) {
                     let broken = crate::event::Attempt { nth: attempt, outcome: Outcome::Broken };

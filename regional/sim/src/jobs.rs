@@ -15,7 +15,7 @@ use show::{
 use crate::event::{
     Event, Place, ProcessPlace, ProcessRun, ProviderAnswer, ProviderCall, ProviderRecord, ShowAnswer,
 };
-use crate::host::Asker;
+use crate::host::ReplyTo;
 use crate::process::wall;
 use crate::world::World;
 
@@ -59,7 +59,7 @@ impl World {
     }
 
     /// Starts the payments and refunds that were just committed.
-    pub fn pay(&mut self, who: ProcessRun, show: u8, groups: &[Rc<CommandRecord>]) {
+    pub fn pay(&mut self, run_id: ProcessRun, show: u8, groups: &[Rc<CommandRecord>]) {
         let (mut payments, mut refunds) = (Vec::new(), Vec::new());
         for event in groups.iter().flat_map(|group| &group.events) {
             match event {
@@ -77,32 +77,37 @@ impl World {
         }
         for payment in payments {
             let found = self
-                .committed_show(who.at, show)
+                .committed_show(run_id.at, show)
                 .and_then(|s| s.payments.get(&payment).map(WithId::to_owned));
             if let Some(payment) = found.filter(|payment| payment.is_open()) {
                 if lacks_reference(&payment) {
                     let outcome = Outcome::Prepared { reference: format!("ref-{}", payment.id) };
                     let refund = RefundId::new(payment.id.show(), wall(self.now, 0), 0);
                     let command = Command::SettlePayment { payment: payment.id, outcome, chance: 0, refund };
-                    self.tell(who, payment.id.show(), command, Asker::Nobody);
+                    self.execute_internal(run_id, payment.id.show(), command, ReplyTo::Discard);
                     continue;
                 }
                 if self.chance.chance(20) {
                     // A webhook about a payment that the provider has not received yet.
-                    self.webhook(who, payment.id);
+                    self.webhook(run_id, payment.id);
                 }
-                self.bring_on(who, &payment, Steps::charge());
+                self.start_payment_job(run_id, &payment, Steps::charge());
             }
         }
         for refund in refunds {
-            self.give_back(who, show, refund, RefundSteps::send());
+            self.start_refund_job(run_id, show, refund, RefundSteps::send());
         }
     }
 
-    fn bring_on(&mut self, who: ProcessRun, payment: &Owned<Payment>, (steps, call): (Steps, Call)) {
+    fn start_payment_job(
+        &mut self,
+        run_id: ProcessRun,
+        payment: &Owned<Payment>,
+        (steps, call): (Steps, Call),
+    ) {
         let (id, amount) = (payment.id, payment.amount);
         let token = payment.token().unwrap_or_default().to_owned();
-        let Some(process) = self.alive(who) else { return };
+        let Some(process) = self.alive(run_id) else { return };
         let is_under_way = |job: &Job| match job {
             Job::Pay { payment, .. } | Job::Journal { payment } => *payment == id,
             Job::Refund { .. } | Job::SettleRefund { .. } => false,
@@ -111,27 +116,27 @@ impl World {
             return;
         }
         let job = self.id();
-        if let Some(process) = self.alive(who) {
+        if let Some(process) = self.alive(run_id) {
             process.jobs.insert(
                 job,
                 Job::Pay { payment: id, amount, token, steps, lacks_reference: lacks_reference(payment) },
             );
         }
-        self.call_provider(who, job, call);
+        self.call_provider(run_id, job, call);
     }
 
-    fn call_provider(&mut self, who: ProcessRun, job: u64, call: Call) {
+    fn call_provider(&mut self, run_id: ProcessRun, job: u64, call: Call) {
         let Some(Job::Pay { payment, amount, token, lacks_reference, .. }) =
-            self.processes[&who.at].jobs.get(&job)
+            self.processes[&run_id.at].jobs.get(&job)
         else {
             return;
         };
         if *lacks_reference {
             self.counts.add("saga: not prepared");
-            return self.provided(who, job, &Ok(ProviderRecord::Charge(None)));
+            return self.provided(run_id, job, &Ok(ProviderRecord::Charge(None)));
         }
         let (payment, amount) = (*payment, *amount);
-        let ask = match call {
+        let provider_call = match call {
             Call::Charge => ProviderCall::Charge { payment, amount, token: token.clone() },
             Call::Find => ProviderCall::Find { payment },
             Call::Cancel => ProviderCall::Cancel { payment, amount },
@@ -141,28 +146,28 @@ impl World {
             Call::Find => "provider: find",
             Call::Cancel => "provider: cancel",
         });
-        self.ask_provider(who, job, ask);
+        self.send_to_provider(run_id, job, provider_call);
     }
 
     /// The provider answered, or did not answer in time.
-    pub fn provided(&mut self, who: ProcessRun, job: u64, answer: &ProviderAnswer) {
-        let Some(process) = self.processes.get_mut(&who.at) else { return };
+    pub fn provided(&mut self, run_id: ProcessRun, job: u64, answer: &ProviderAnswer) {
+        let Some(process) = self.processes.get_mut(&run_id.at) else { return };
         match process.jobs.get_mut(&job) {
             Some(Job::Pay { payment, steps, .. }) => {
                 let payment = *payment;
-                self.trace.say(self.now, || format!("saga: {payment} at {steps:?} receives {answer:?}"));
-                let heard = answer.clone().map(|record| match record {
+                self.trace.log(self.now, || format!("saga: {payment} at {steps:?} receives {answer:?}"));
+                let call_result = answer.clone().map(|record| match record {
                     ProviderRecord::Charge(charge) => charge,
                     ProviderRecord::Refund(_) => None,
                 });
-                match steps.heard(heard) {
-                    Next::Call(call) | Next::CallLater(call, _) => self.call_provider(who, job, call),
+                match steps.advance(call_result) {
+                    Next::Call(call) | Next::CallLater(call, _) => self.call_provider(run_id, job, call),
                     Next::Journal(outcome) => {
                         process.jobs.insert(job, Job::Journal { payment });
                         let refund = RefundId::new(payment.show(), wall(self.now, 0), self.chance32());
                         let chance = self.chance32();
                         let command = Command::SettlePayment { payment, outcome, chance, refund };
-                        self.tell(who, payment.show(), command, Asker::Job(job));
+                        self.execute_internal(run_id, payment.show(), command, ReplyTo::Job(job));
                     }
                     Next::Nothing => {
                         self.counts.add("saga: nothing to do");
@@ -176,19 +181,19 @@ impl World {
             }
             Some(Job::Refund { refund, steps, .. }) => {
                 let refund = *refund;
-                let heard = answer.clone().map(|record| match record {
+                let call_result = answer.clone().map(|record| match record {
                     ProviderRecord::Refund(refunded) => refunded,
                     ProviderRecord::Charge(_) => None,
                 });
-                match steps.heard(heard) {
-                    RefundNext::Call(call) => self.call_for_refund(who, job, call),
+                match steps.advance(call_result) {
+                    RefundNext::Call(call) => self.call_for_refund(run_id, job, call),
                     RefundNext::Known(Refunded::Pending) => {
                         self.counts.add("saga: refund pending");
                         process.jobs.remove(&job);
                     }
-                    RefundNext::Known(Refunded::Done) => self.settle_refund(who, job, refund, None),
+                    RefundNext::Known(Refunded::Done) => self.settle_refund(run_id, job, refund, None),
                     RefundNext::Known(Refunded::Failed(why)) => {
-                        self.settle_refund(who, job, refund, Some(why));
+                        self.settle_refund(run_id, job, refund, Some(why));
                     }
                     RefundNext::Stuck(_) => {
                         self.counts.add("saga: refund unknown");
@@ -200,38 +205,52 @@ impl World {
         }
     }
 
-    fn settle_refund(&mut self, who: ProcessRun, job: u64, refund: RefundId, failed: Option<String>) {
-        if let Some(process) = self.alive(who) {
+    fn settle_refund(&mut self, run_id: ProcessRun, job: u64, refund: RefundId, failed: Option<String>) {
+        if let Some(process) = self.alive(run_id) {
             process.jobs.insert(job, Job::SettleRefund { refund });
         }
-        self.tell(who, refund.show(), Command::SettleRefund { refund, failed }, Asker::Job(job));
+        self.execute_internal(
+            run_id,
+            refund.show(),
+            Command::SettleRefund { refund, failed },
+            ReplyTo::Job(job),
+        );
     }
 
     pub fn chance32(&mut self) -> u32 {
         u32::try_from(self.chance.below(1 << 32)).unwrap_or(0)
     }
 
-    fn tell(&mut self, who: ProcessRun, show: common::ShowId, command: Command, asker: Asker) {
+    fn execute_internal(
+        &mut self,
+        run_id: ProcessRun,
+        show: common::ShowId,
+        command: Command,
+        reply_to: ReplyTo,
+    ) {
         let Some(show) = self.names.show(show) else { return };
-        let asked = Rc::new(CommandRequest { command, by: None, key: None, trace: None, from: None });
-        self.ask(who, show, asked, asker);
+        let request = Rc::new(CommandRequest { command, by: None, key: None, trace: None, from: None });
+        self.enqueue_command(run_id, show, request, reply_to);
     }
 
     /// A show answered a job's command.
-    pub fn job_heard(&mut self, who: ProcessRun, job: u64, said: ShowAnswer) {
-        let Some(process) = self.alive(who) else { return };
+    pub fn job_receives(&mut self, run_id: ProcessRun, job: u64, response: ShowAnswer) {
+        let Some(process) = self.alive(run_id) else { return };
         let Some(done) = process.jobs.remove(&job) else { return };
-        match (&said, done) {
+        match (&response, done) {
             (ShowAnswer::Done { .. } | ShowAnswer::Already, Job::Journal { payment }) => {
                 self.counts.add("saga: journaled");
                 let Some(show) = self.names.show(payment.show()) else { return };
-                let open: Vec<RefundId> = self.committed_show(who.at, show).map_or_else(Vec::new, |state| {
-                    let of =
-                        state.refunds.values().filter(|r| state.payment_of(r).id == payment && r.is_open());
-                    of.map(|refund| refund.id).collect()
-                });
+                let open: Vec<RefundId> =
+                    self.committed_show(run_id.at, show).map_or_else(Vec::new, |state| {
+                        let of = state
+                            .refunds
+                            .values()
+                            .filter(|r| state.payment_of(r).id == payment && r.is_open());
+                        of.map(|refund| refund.id).collect()
+                    });
                 for refund in open {
-                    self.give_back(who, show, refund, RefundSteps::settle());
+                    self.start_refund_job(run_id, show, refund, RefundSteps::settle());
                 }
             }
             (ShowAnswer::Refused { refusal }, Job::Journal { payment }) => {
@@ -246,19 +265,19 @@ impl World {
         }
     }
 
-    fn give_back(
+    fn start_refund_job(
         &mut self,
-        who: ProcessRun,
+        run_id: ProcessRun,
         show: u8,
         id: RefundId,
         (steps, call): (RefundSteps, RefundCall),
     ) {
-        let found = self.committed_show(who.at, show).and_then(|state| {
+        let found = self.committed_show(run_id.at, show).and_then(|state| {
             let refund = state.refunds.get(&id).filter(|refund| refund.is_open())?;
             Some((refund.amount, state.payment_of(&refund).to_owned()))
         });
         let Some((amount, payment)) = found else { return };
-        let Some(process) = self.alive(who) else { return };
+        let Some(process) = self.alive(run_id) else { return };
         let is_under_way = |job: &Job| match job {
             Job::Refund { refund, .. } | Job::SettleRefund { refund } => *refund == id,
             Job::Pay { .. } | Job::Journal { .. } => false,
@@ -269,47 +288,48 @@ impl World {
         let job = self.id();
         if !goes_back_by_provider(&payment) {
             self.counts.add("saga: given back by hand");
-            self.settle_refund(who, job, id, None);
+            self.settle_refund(run_id, job, id, None);
             return;
         }
-        if let Some(process) = self.alive(who) {
+        if let Some(process) = self.alive(run_id) {
             process.jobs.insert(job, Job::Refund { refund: id, payment: payment.id, amount, steps });
         }
-        self.call_for_refund(who, job, call);
+        self.call_for_refund(run_id, job, call);
     }
 
-    fn call_for_refund(&mut self, who: ProcessRun, job: u64, call: RefundCall) {
-        let Some(Job::Refund { refund, payment, amount, .. }) = self.processes[&who.at].jobs.get(&job) else {
+    fn call_for_refund(&mut self, run_id: ProcessRun, job: u64, call: RefundCall) {
+        let Some(Job::Refund { refund, payment, amount, .. }) = self.processes[&run_id.at].jobs.get(&job)
+        else {
             return;
         };
         let (refund, payment, amount) = (*refund, *payment, *amount);
-        let (what, ask) = match call {
+        let (what, provider_call) = match call {
             RefundCall::Send => ("provider: refund", ProviderCall::Refund { refund, payment, amount }),
             RefundCall::Find => ("provider: find refund", ProviderCall::FindRefund { refund }),
         };
         self.counts.add(what);
-        self.ask_provider(who, job, ask);
+        self.send_to_provider(run_id, job, provider_call);
     }
 
     /// A webhook is only a hint: it makes the process query the provider.
-    pub fn webhook(&mut self, who: ProcessRun, payment: PaymentId) {
+    pub fn webhook(&mut self, run_id: ProcessRun, payment: PaymentId) {
         self.counts.add("provider: webhook");
-        self.trace.say(self.now, || format!("{who:?} receives a webhook for {payment}"));
+        self.trace.log(self.now, || format!("{run_id:?} receives a webhook for {payment}"));
         let Some(show) = self.names.show(payment.show()) else { return };
         let found = self
-            .committed_show(who.at, show)
+            .committed_show(run_id.at, show)
             .and_then(|state| state.payments.get(&payment).map(WithId::to_owned));
         if let Some(payment) = found {
-            self.bring_on(who, &payment, Steps::hinted());
+            self.start_payment_job(run_id, &payment, Steps::hinted());
         }
     }
 
     /// Finds unfinished payments and refunds in the shows that this process leads.
-    pub fn reconcile(&mut self, who: ProcessRun) {
-        let now = wall(self.now, self.processes[&who.at].skew);
+    pub fn reconcile(&mut self, run_id: ProcessRun) {
+        let now = wall(self.now, self.processes[&run_id.at].skew);
         let late = now - LATE;
         for show in 0..self.setup.shows {
-            let Some(state) = self.committed_show(who.at, show) else { continue };
+            let Some(state) = self.committed_show(run_id.at, show) else { continue };
             let found = waiting(state, late);
             let open = found.payments.iter().filter_map(|id| state.payments.get(id));
             let open = open.filter(|payment| payment.status == PaymentStatus::Pending).map(|payment| {
@@ -319,37 +339,37 @@ impl World {
             let open: Vec<_> = open.collect();
             for (payment, steps, is_overdue) in open {
                 self.counts.add(if is_overdue { "saga: overdue" } else { "saga: reconciled" });
-                self.bring_on(who, &payment, steps);
+                self.start_payment_job(run_id, &payment, steps);
             }
             for refund in found.refunds {
-                self.give_back(who, show, refund, RefundSteps::settle());
+                self.start_refund_job(run_id, show, refund, RefundSteps::settle());
             }
             if found.called_off {
                 let command = Command::CancelRest { limit: 3, chance: self.chance32() };
-                self.tell(who, self.names.shows[usize::from(show)], command, Asker::Nobody);
+                self.execute_internal(run_id, self.names.shows[usize::from(show)], command, ReplyTo::Discard);
             }
         }
     }
 
     /// Sends a call to the provider. A missing answer is reported after a while.
-    fn ask_provider(&mut self, who: ProcessRun, job: u64, ask: ProviderCall) {
-        let region = Place::Region(who.at.region);
+    fn send_to_provider(&mut self, run_id: ProcessRun, job: u64, provider_call: ProviderCall) {
+        let region = Place::Region(run_id.at.region);
         let lost = self.chance.chance(self.setup.provider) || !self.is_open(region, Place::Provider);
         // A call that timed out may still be on its way (R9).
         let late = self.chance.chance(self.setup.provider);
         if !lost {
             let at = if late { self.soon(1_000, 15_000) } else { self.soon(10, 120) };
-            self.queue.push(at, Event::ToProvider(job, (!late).then_some(who), ask));
+            self.queue.push(at, Event::ToProvider(job, (!late).then_some(run_id), provider_call));
         }
         if lost || late {
             self.counts.add(if lost { "provider: call lost" } else { "provider: call late" });
-            self.no_answer(who, job);
+            self.no_answer(run_id, job);
         }
     }
 
-    pub fn no_answer(&mut self, who: ProcessRun, job: u64) {
+    pub fn no_answer(&mut self, run_id: ProcessRun, job: u64) {
         let answer = Rc::new(Err(ProviderError::Unknown("no answer in time".into())));
         let at = self.soon(500, 2_000);
-        self.queue.push(at, Event::For(who, crate::event::ProcessEvent::Provided { job, answer }));
+        self.queue.push(at, Event::For(run_id, crate::event::ProcessEvent::Provided { job, answer }));
     }
 }

@@ -14,7 +14,7 @@ use replication::{Ballots, Limits, Recovery};
 use crate::event::{
     Event, Message, Ms, Operation, Place, ProcessEvent, ProcessPlace, ProcessRun, StoreWork, ToRegistry,
 };
-use crate::host::{Asker, Hosted};
+use crate::host::{Hosted, ReplyTo};
 use crate::jobs::Job;
 use crate::kind::{BrokenRule, Sim};
 use crate::view::View;
@@ -44,7 +44,7 @@ pub struct Process {
     pub rests: BTreeMap<u8, Ms>,
     pub wrote: bool,
     pub jobs: BTreeMap<u64, Job>,
-    asked_at: Ms,
+    requested_at: Ms,
 }
 
 /// A connection to the local store, whose identity was checked.
@@ -73,11 +73,11 @@ impl Process {
             rests: BTreeMap::new(),
             wrote: false,
             jobs: BTreeMap::new(),
-            asked_at: 0,
+            requested_at: 0,
         }
     }
 
-    pub fn who(&self) -> ProcessRun {
+    pub fn run_id(&self) -> ProcessRun {
         ProcessRun { at: self.at, life: self.life }
     }
 }
@@ -87,7 +87,7 @@ impl World {
         let Some(process) = self.processes.get_mut(&at) else { return };
         let (life, skew) = (process.life + 1, process.skew);
         *process = Process { life, is_up: true, ..Process::new(at, skew) };
-        let who = process.who();
+        let run_id = process.run_id();
         self.counts.add("process: start");
         for (happening, every) in [
             (ProcessEvent::Tick, TICK),
@@ -95,7 +95,7 @@ impl World {
             (ProcessEvent::Reconcile, RECONCILE),
         ] {
             let first = self.soon(1, every);
-            self.queue.push(first, Event::For(who, happening));
+            self.queue.push(first, Event::For(run_id, happening));
         }
     }
 
@@ -106,7 +106,7 @@ impl World {
         process.hosted.clear();
         process.jobs.clear();
         process.recoveries.clear();
-        self.trace.say(self.now, || format!("killed {at:?}"));
+        self.trace.log(self.now, || format!("killed {at:?}"));
         self.break_attempts(at);
     }
 
@@ -128,43 +128,45 @@ impl World {
         };
         if process.paused_until > now {
             // A message that has reached the sockets of a process is lost if the process dies.
-            let (later, who) = (process.paused_until, process.who());
-            self.queue.push(later, Event::Held(who, message));
+            let (later, run_id) = (process.paused_until, process.run_id());
+            self.queue.push(later, Event::Held(run_id, message));
             return;
         }
-        let who = process.who();
+        let run_id = process.run_id();
         match message {
-            Message::Replication { from, show, request } => self.requested(who, from, show, request),
-            Message::Request { call, attempt, show, asked } => self.asked(who, call, attempt, show, asked),
-            Message::Webhook { payment } => self.webhook(who, payment),
+            Message::Replication { from, show, request } => self.requested(run_id, from, show, request),
+            Message::Request { call, attempt, show, request } => {
+                self.handle_call(run_id, call, attempt, show, request)
+            }
+            Message::Webhook { payment } => self.webhook(run_id, payment),
         }
     }
 
-    pub fn happens(&mut self, who: ProcessRun, happening: ProcessEvent) {
+    pub fn happens(&mut self, run_id: ProcessRun, happening: ProcessEvent) {
         let (now, rules) = (self.now, self.rules);
-        let Some(process) = self.alive(who) else { return };
+        let Some(process) = self.alive(run_id) else { return };
         if process.paused_until > now {
             let later = process.paused_until;
-            self.queue.push(later, Event::For(who, happening));
+            self.queue.push(later, Event::For(run_id, happening));
             return;
         }
         match happening {
-            ProcessEvent::Tick => self.tick(who),
-            ProcessEvent::Heartbeat => self.beat(who),
+            ProcessEvent::Tick => self.tick(run_id),
+            ProcessEvent::Heartbeat => self.beat(run_id),
             ProcessEvent::Reconcile => {
-                self.reconcile(who);
+                self.reconcile(run_id);
                 let at = self.soon(RECONCILE - 200, RECONCILE);
-                self.queue.push(at, Event::For(who, ProcessEvent::Reconcile));
+                self.queue.push(at, Event::For(run_id, ProcessEvent::Reconcile));
             }
-            ProcessEvent::Say { region, show, reply } => self.heard(who, region, show, reply),
-            ProcessEvent::Unknown { show, ballot } => self.own_unknown(who, show, ballot),
-            ProcessEvent::Folded { show, ballot, log } => self.folded(who, show, ballot, log),
+            ProcessEvent::Reply { region, show, reply } => self.handle_reply(run_id, region, show, reply),
+            ProcessEvent::Unknown { show, ballot } => self.own_unknown(run_id, show, ballot),
+            ProcessEvent::Folded { show, ballot, log } => self.folded(run_id, show, ballot, log),
             ProcessEvent::Restored { show } => {
                 process.recoveries.remove(&show);
                 self.counts.add("recovery: whole again");
             }
             ProcessEvent::Wrote => process.wrote = true,
-            ProcessEvent::Watch { upto } => self.follow(who.at, upto),
+            ProcessEvent::Watch { upto } => self.follow(run_id.at, upto),
             ProcessEvent::Session { no } => {
                 if process.session.is_none() {
                     process.session = Some(no);
@@ -172,60 +174,60 @@ impl World {
                 }
             }
             ProcessEvent::Identified { generation, known, incarnation } => {
-                self.identified(who, generation, known, incarnation);
+                self.identified(run_id, generation, known, incarnation);
             }
-            ProcessEvent::ShowRead { record, incarnations } => self.show_read(who, &record, &incarnations),
+            ProcessEvent::ShowRead { record, incarnations } => self.show_read(run_id, &record, &incarnations),
             ProcessEvent::TimedOut { show, call, attempt } => {
-                self.timed_out(who, show, Asker::Call { call, attempt })
+                self.timed_out(run_id, show, ReplyTo::Call { call, attempt })
             }
-            ProcessEvent::Provided { job, answer } => self.provided(who, job, &answer),
+            ProcessEvent::Provided { job, answer } => self.provided(run_id, job, &answer),
         }
     }
 
-    fn tick(&mut self, who: ProcessRun) {
+    fn tick(&mut self, run_id: ProcessRun) {
         let now = self.now;
-        self.queue.push(now + TICK, Event::For(who, ProcessEvent::Tick));
+        self.queue.push(now + TICK, Event::For(run_id, ProcessEvent::Tick));
         // A broken stream continues where it ended.
         let upto = self.registry.changes.len();
-        if self.processes[&who.at].view.cursor < upto
-            && self.is_open(Place::Registry, Place::Region(who.at.region))
+        if self.processes[&run_id.at].view.cursor < upto
+            && self.is_open(Place::Registry, Place::Region(run_id.at.region))
         {
-            let watch = Event::For(who, ProcessEvent::Watch { upto });
-            self.send(Place::Registry, Place::Region(who.at.region), watch);
+            let watch = Event::For(run_id, ProcessEvent::Watch { upto });
+            self.send(Place::Registry, Place::Region(run_id.at.region), watch);
         }
-        let generation = self.databases[usize::from(who.at.region)].generation;
-        let Some(process) = self.alive(who) else { return };
+        let generation = self.databases[usize::from(run_id.at.region)].generation;
+        let Some(process) = self.alive(run_id) else { return };
         if process.connection.is_some_and(|connection| connection.generation != generation) {
             process.connection = None;
         }
-        let asks = now >= process.asked_at + RETRY;
-        if asks && process.session.is_none() {
-            process.asked_at = now;
-            self.open_session(who);
-        } else if asks && process.connection.is_none() {
-            process.asked_at = now;
-            self.identify(who);
+        let is_due = now >= process.requested_at + RETRY;
+        if is_due && process.session.is_none() {
+            process.requested_at = now;
+            self.open_session(run_id);
+        } else if is_due && process.connection.is_none() {
+            process.requested_at = now;
+            self.identify(run_id);
         }
-        self.drive(who);
-        self.recover_all(who);
+        self.drive(run_id);
+        self.recover_all(run_id);
     }
 
     /// Requests the data to check whether a new connection reached the expected store (R5).
-    fn identify(&mut self, who: ProcessRun) {
-        let database = &self.databases[usize::from(who.at.region)];
+    fn identify(&mut self, run_id: ProcessRun) {
+        let database = &self.databases[usize::from(run_id.at.region)];
         if !database.is_up {
             return;
         }
-        let message = ToRegistry::Identify { who, generation: database.generation };
-        self.send(Place::Region(who.at.region), Place::Registry, Event::ToRegistry(message));
+        let message = ToRegistry::Identify { run_id, generation: database.generation };
+        self.send(Place::Region(run_id.at.region), Place::Registry, Event::ToRegistry(message));
     }
 
     /// The position is read after the registry's answer has arrived. A position that was read earlier could
     /// be below one that another process of the region has written and reported meanwhile.
-    fn identified(&mut self, who: ProcessRun, generation: u32, known: u64, incarnation: u64) {
-        let database = &self.databases[usize::from(who.at.region)];
+    fn identified(&mut self, run_id: ProcessRun, generation: u32, known: u64, incarnation: u64) {
+        let database = &self.databases[usize::from(run_id.at.region)];
         let (present, position) = (database.generation, database.content.position);
-        let Some(process) = self.alive(who) else { return };
+        let Some(process) = self.alive(run_id) else { return };
         if process.connection.is_some() || generation != present {
             return;
         }
@@ -234,26 +236,26 @@ impl World {
             return;
         }
         self.counts.add("store: loss noticed");
-        let region = self.names.regions[usize::from(who.at.region)].clone();
+        let region = self.names.regions[usize::from(run_id.at.region)].clone();
         let command = Box::new(Command::StoreLost { region, incarnation });
-        let message = ToRegistry::Command { from: Some(who), command };
-        self.send(Place::Region(who.at.region), Place::Registry, Event::ToRegistry(message));
+        let message = ToRegistry::Command { from: Some(run_id), command };
+        self.send(Place::Region(run_id.at.region), Place::Registry, Event::ToRegistry(message));
     }
 
-    fn beat(&mut self, who: ProcessRun) {
-        self.queue.push(self.now + HEARTBEAT, Event::For(who, ProcessEvent::Heartbeat));
-        let whole = self.is_whole(who.at);
-        let database = &self.databases[usize::from(who.at.region)];
+    fn beat(&mut self, run_id: ProcessRun) {
+        self.queue.push(self.now + HEARTBEAT, Event::For(run_id, ProcessEvent::Heartbeat));
+        let whole = self.is_whole(run_id.at);
+        let database = &self.databases[usize::from(run_id.at.region)];
         let position = database.content.position;
-        let Some(process) = self.alive(who) else { return };
+        let Some(process) = self.alive(run_id) else { return };
         let Some(connection) = process.connection else { return };
         let healthy = std::mem::take(&mut process.wrote);
         let incarnation = connection.incarnation;
         if process.session.is_some() {
-            let message = ToRegistry::Heartbeat { who, incarnation, healthy, whole, position };
-            self.send(Place::Region(who.at.region), Place::Registry, Event::ToRegistry(message));
+            let message = ToRegistry::Heartbeat { run_id, incarnation, healthy, whole, position };
+            self.send(Place::Region(run_id.at.region), Place::Registry, Event::ToRegistry(message));
         }
-        self.submit(who, 0, StoreWork::Beat);
+        self.submit(run_id, 0, StoreWork::Beat);
     }
 
     /// Applies changes of the registry.
@@ -272,7 +274,7 @@ impl World {
             .filter_map(|no| process.view.shows.get(no).map(|r| (*no, r.epoch, !r.prior.is_empty())))
             .collect();
         for (show, epoch, has_prior) in known {
-            self.on_leader(at, show, |leader| leader.heard(epoch, has_prior));
+            self.on_leader(at, show, |leader| leader.registry_changed(epoch, has_prior));
         }
     }
 
@@ -291,10 +293,10 @@ impl World {
     }
 
     /// Starts a transaction in the local store. The process may never learn its outcome.
-    pub fn submit(&mut self, who: ProcessRun, show: u8, does: StoreWork) {
-        let Some(connection) = self.processes[&who.at].connection else { return };
-        let standing = self.standing(who.at, show);
-        let slow = self.databases[usize::from(who.at.region)].slow_until > self.now;
+    pub fn submit(&mut self, run_id: ProcessRun, show: u8, does: StoreWork) {
+        let Some(connection) = self.processes[&run_id.at].connection else { return };
+        let standing = self.standing(run_id.at, show);
+        let slow = self.databases[usize::from(run_id.at.region)].slow_until > self.now;
         let mut begins = match self.setup.slow_machine {
             _ if slow => self.soon(100, 1_500),
             Some((least, most)) => self.soon(least, most),
@@ -305,7 +307,7 @@ impl World {
             answered = false;
             let due_at = self.soon(1, 30);
             if let Some(ballot) = ballot_of(&does) {
-                self.queue.push(due_at, Event::For(who, ProcessEvent::Unknown { show, ballot }));
+                self.queue.push(due_at, Event::For(run_id, ProcessEvent::Unknown { show, ballot }));
             }
             match self.chance.below(3) {
                 0 => {
@@ -321,7 +323,7 @@ impl World {
             }
         }
         let generation = connection.generation;
-        let operation = Operation { who, generation, show, answered, standing, does };
+        let operation = Operation { run_id, generation, show, answered, standing, does };
         self.queue.push(begins, Event::Store(operation));
     }
 

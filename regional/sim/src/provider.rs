@@ -89,7 +89,7 @@ impl Provider {
     }
 }
 
-fn told(payment: PaymentId, booked: &Booked) -> ProviderRecord {
+fn charge_record(payment: PaymentId, booked: &Booked) -> ProviderRecord {
     ProviderRecord::Charge(Some(Charge {
         id: payment.to_string(),
         status: booked.status,
@@ -99,10 +99,10 @@ fn told(payment: PaymentId, booked: &Booked) -> ProviderRecord {
 }
 
 impl World {
-    /// A call reached the provider. `who` is the process that still waits for the answer, if any.
-    pub fn provider_hears(&mut self, job: u64, who: Option<ProcessRun>, ask: ProviderCall) {
+    /// A call reached the provider. `run_id` is the process that still waits for the answer, if any.
+    pub fn provider_receives(&mut self, job: u64, run_id: Option<ProcessRun>, provider_call: ProviderCall) {
         let now = self.now;
-        let answer = match ask {
+        let answer = match provider_call {
             ProviderCall::Charge { payment, amount, token } => {
                 let is_new = !self.provider.charges.contains_key(&payment);
                 if is_new && self.chance.chance(self.setup.provider / 3) {
@@ -113,7 +113,7 @@ impl World {
                         self.counts.add("provider: refused");
                         ProviderError::Refused("answered 422".into())
                     };
-                    self.told(job, who, Err(error));
+                    self.send_provider_answer(job, run_id, Err(error));
                     return;
                 }
                 let booked = self.provider.charge(payment, amount, &token);
@@ -125,19 +125,19 @@ impl World {
                 if !is_new && booked.status == ChargeStatus::Canceled {
                     self.counts.add("provider: late charge defeated");
                 }
-                self.trace.say(now, || format!("provider: charge {payment} {:?}", booked.status));
-                Ok(told(payment, &booked))
+                self.trace.log(now, || format!("provider: charge {payment} {:?}", booked.status));
+                Ok(charge_record(payment, &booked))
             }
             ProviderCall::Find { payment } => Ok(self
                 .provider
                 .charges
                 .get(&payment)
-                .map_or(ProviderRecord::Charge(None), |booked| told(payment, booked))),
+                .map_or(ProviderRecord::Charge(None), |booked| charge_record(payment, booked))),
             ProviderCall::Cancel { payment, amount } => {
-                Ok(told(payment, &self.provider.cancel(payment, amount)))
+                Ok(charge_record(payment, &self.provider.cancel(payment, amount)))
             }
             ProviderCall::Refund { refund, payment, amount } => {
-                self.trace.say(now, || format!("provider: refund {refund} of {payment}"));
+                self.trace.log(now, || format!("provider: refund {refund} of {payment}"));
                 let status = self.fate_of_refund();
                 let refunded = self.provider.refund(refund, payment, amount, status, now);
                 if matches!(refunded, Ok(Refunded::Pending)) {
@@ -151,7 +151,7 @@ impl World {
                 Ok(ProviderRecord::Refund(found.map(|booked| booked.status.clone())))
             }
         };
-        self.told(job, who, answer);
+        self.send_provider_answer(job, run_id, answer);
     }
 
     fn fate_of_refund(&mut self) -> Refunded {
@@ -173,16 +173,16 @@ impl World {
         }
     }
 
-    fn told(&mut self, job: u64, who: Option<ProcessRun>, answer: ProviderAnswer) {
-        let Some(who) = who else { return };
-        let open = self.is_open(Place::Provider, Place::Region(who.at.region));
+    fn send_provider_answer(&mut self, job: u64, run_id: Option<ProcessRun>, answer: ProviderAnswer) {
+        let Some(run_id) = run_id else { return };
+        let open = self.is_open(Place::Provider, Place::Region(run_id.at.region));
         if !open || self.chance.chance(self.setup.provider) {
             self.counts.add("provider: answer lost");
-            self.no_answer(who, job);
+            self.no_answer(run_id, job);
             return;
         }
         let at = self.soon(10, 120);
-        self.queue.push(at, Event::For(who, ProcessEvent::Provided { job, answer: Rc::new(answer) }));
+        self.queue.push(at, Event::For(run_id, ProcessEvent::Provided { job, answer: Rc::new(answer) }));
     }
 
     /// Captures a late charge, and sends webhooks about it: some lost, some late, several at once, and again

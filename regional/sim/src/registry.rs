@@ -83,7 +83,7 @@ impl World {
         if let Answer::Refused { reason, .. } = &answer {
             self.counts.refused(reason);
         }
-        self.trace.say(self.now, || format!("registry: {command:?}"));
+        self.trace.log(self.now, || format!("registry: {command:?}"));
         if self.registry.changes.len() > before {
             self.broadcast();
         }
@@ -92,15 +92,15 @@ impl World {
 
     fn broadcast(&mut self) {
         let upto = self.registry.changes.len();
-        let everybody: Vec<ProcessRun> =
-            self.processes.values().filter(|p| p.is_up).map(|p| p.who()).collect();
-        for who in everybody {
-            let to = Place::Region(who.at.region);
-            self.send(Place::Registry, to, Event::For(who, ProcessEvent::Watch { upto }));
+        let running: Vec<ProcessRun> =
+            self.processes.values().filter(|p| p.is_up).map(|p| p.run_id()).collect();
+        for run_id in running {
+            let to = Place::Region(run_id.at.region);
+            self.send(Place::Registry, to, Event::For(run_id, ProcessEvent::Watch { upto }));
         }
     }
 
-    pub fn registry_hears(&mut self, message: ToRegistry) {
+    pub fn registry_receives(&mut self, message: ToRegistry) {
         if !self.registry.is_up {
             self.counts.add("registry: away");
             return;
@@ -119,18 +119,18 @@ impl World {
                     // Positions that are reported from now on belong to the new incarnation.
                     self.registry.health.entry(region).or_default().position = 0;
                 }
-                if let (Some(who), Answer::Session { no }) = (from, &answer) {
-                    let reply = Event::For(who, ProcessEvent::Session { no: *no });
-                    self.send(Place::Registry, Place::Region(who.at.region), reply);
+                if let (Some(run_id), Answer::Session { no }) = (from, &answer) {
+                    let reply = Event::For(run_id, ProcessEvent::Session { no: *no });
+                    self.send(Place::Registry, Place::Region(run_id.at.region), reply);
                 }
             }
-            ToRegistry::Heartbeat { who, incarnation, healthy, whole, position } => {
+            ToRegistry::Heartbeat { run_id, incarnation, healthy, whole, position } => {
                 // A late heartbeat, about the store before it was lost.
-                if incarnation != self.incarnation(who.at.region) {
+                if incarnation != self.incarnation(run_id.at.region) {
                     return;
                 }
                 let now = self.now;
-                let health = self.registry.health.entry(who.at.region).or_default();
+                let health = self.registry.health.entry(run_id.at.region).or_default();
                 if healthy {
                     health.healthy_at = now;
                     health.position = health.position.max(position);
@@ -139,18 +139,18 @@ impl World {
                     health.whole_at = now;
                 }
             }
-            ToRegistry::Identify { who, generation } => {
-                let incarnation = self.incarnation(who.at.region);
-                let known = self.registry.position(who.at.region);
+            ToRegistry::Identify { run_id, generation } => {
+                let incarnation = self.incarnation(run_id.at.region);
+                let known = self.registry.position(run_id.at.region);
                 let reply = ProcessEvent::Identified { generation, known, incarnation };
-                self.send(Place::Registry, Place::Region(who.at.region), Event::For(who, reply));
+                self.send(Place::Registry, Place::Region(run_id.at.region), Event::For(run_id, reply));
             }
-            ToRegistry::ReadShow { who, show } => {
+            ToRegistry::ReadShow { run_id, show } => {
                 let id = self.names.shows[usize::from(show)];
                 let Some(record) = self.registry.state.show(id) else { return };
                 let incarnations = (0..self.setup.regions).map(|region| self.incarnation(region)).collect();
-                let reply = Event::For(who, ProcessEvent::ShowRead { record, incarnations });
-                self.send(Place::Registry, Place::Region(who.at.region), reply);
+                let reply = Event::For(run_id, ProcessEvent::ShowRead { record, incarnations });
+                self.send(Place::Registry, Place::Region(run_id.at.region), reply);
             }
         }
     }
@@ -225,18 +225,18 @@ impl World {
         }
     }
 
-    pub fn open_session(&mut self, who: ProcessRun) {
-        let region = self.names.regions[usize::from(who.at.region)].clone();
-        let url = format!("{region}/{}", who.at.slot);
+    pub fn open_session(&mut self, run_id: ProcessRun) {
+        let region = self.names.regions[usize::from(run_id.at.region)].clone();
+        let url = format!("{region}/{}", run_id.at.slot);
         let open = OpenSession {
             region,
             http_url: url.clone(),
             grpc_url: url,
             ticket_keys: Vec::new(),
-            attempt: who.life.to_string(),
+            attempt: run_id.life.to_string(),
         };
         let command = Box::new(Command::OpenSession(open));
-        let event = Event::ToRegistry(ToRegistry::Command { from: Some(who), command });
-        self.send(Place::Region(who.at.region), Place::Registry, event);
+        let event = Event::ToRegistry(ToRegistry::Command { from: Some(run_id), command });
+        self.send(Place::Region(run_id.at.region), Place::Registry, event);
     }
 }

@@ -12,20 +12,20 @@ use crate::event::{
 use crate::kind::Sim;
 use crate::world::World;
 
-const NUDGE: Ms = 500;
+const RESEND_AFTER: Ms = 500;
 /// A recovery that takes longer starts again with the registry's present record.
 const PATIENCE: Ms = 4_000;
 
 impl World {
     /// A request from another region arrived.
-    pub fn requested(&mut self, who: ProcessRun, from: ProcessRun, show: u8, request: Request<Sim>) {
-        self.submit(who, show, StoreWork::Peers(from, request));
+    pub fn requested(&mut self, run_id: ProcessRun, from: ProcessRun, show: u8, request: Request<Sim>) {
+        self.submit(run_id, show, StoreWork::Peers(from, request));
     }
 
     /// Executes one transaction in a region's store.
     pub fn transact(&mut self, operation: Operation) {
-        let Operation { who, generation, show, answered, standing, does } = operation;
-        let region = who.at.region;
+        let Operation { run_id, generation, show, answered, standing, does } = operation;
+        let region = run_id.at.region;
         let database = &mut self.databases[usize::from(region)];
         if !database.is_up || database.generation != generation {
             self.counts.add("store: connection lost");
@@ -37,7 +37,7 @@ impl World {
             StoreWork::Beat => {
                 if answered {
                     let at = self.soon(0, 2);
-                    self.queue.push(at, Event::For(who, ProcessEvent::Wrote));
+                    self.queue.push(at, Event::For(run_id, ProcessEvent::Wrote));
                 }
             }
             StoreWork::Fold { ballot, last } => {
@@ -48,7 +48,7 @@ impl World {
                 let log = holds.then(log);
                 if answered {
                     let at = self.soon(0, 2);
-                    self.queue.push(at, Event::For(who, ProcessEvent::Folded { show, ballot, log }));
+                    self.queue.push(at, Event::For(run_id, ProcessEvent::Folded { show, ballot, log }));
                 }
             }
             StoreWork::Own(request) => {
@@ -56,7 +56,7 @@ impl World {
                 self.wrote(region, show, &reply);
                 if answered {
                     let at = self.soon(0, 2);
-                    self.queue.push(at, Event::For(who, ProcessEvent::Say { region, show, reply }));
+                    self.queue.push(at, Event::For(run_id, ProcessEvent::Reply { region, show, reply }));
                 }
             }
             StoreWork::Peers(from, request) => {
@@ -64,7 +64,7 @@ impl World {
                 self.wrote(region, show, &reply);
                 if answered {
                     let (own, peer) = (Place::Region(region), Place::Region(from.at.region));
-                    self.send(own, peer, Event::For(from, ProcessEvent::Say { region, show, reply }));
+                    self.send(own, peer, Event::For(from, ProcessEvent::Reply { region, show, reply }));
                 }
             }
             StoreWork::Restore(restore) => {
@@ -76,7 +76,7 @@ impl World {
                 self.wrote(region, show, &reply);
                 if answered {
                     let at = self.soon(0, 2);
-                    self.queue.push(at, Event::For(who, ProcessEvent::Restored { show }));
+                    self.queue.push(at, Event::For(run_id, ProcessEvent::Restored { show }));
                 }
             }
         }
@@ -110,42 +110,42 @@ impl World {
     }
 
     /// Starts or continues each show's recovery.
-    pub fn recover_all(&mut self, who: ProcessRun) {
+    pub fn recover_all(&mut self, run_id: ProcessRun) {
         let now = self.now;
-        if self.processes[&who.at].connection.is_none() {
+        if self.processes[&run_id.at].connection.is_none() {
             return;
         }
-        let unwhole = self.unwhole(who.at);
-        let Some(process) = self.alive(who) else { return };
+        let unwhole = self.unwhole(run_id.at);
+        let Some(process) = self.alive(run_id) else { return };
         process.recoveries.retain(|show, (_, since)| unwhole.contains(show) && now < *since + PATIENCE);
         let mut effects = Vec::new();
         for (show, (recovery, since)) in &process.recoveries {
-            if (now - *since) % NUDGE < 100 {
-                effects.extend(recovery.nudge().into_iter().map(|effect| (*show, effect)));
+            if (now - *since) % RESEND_AFTER < 100 {
+                effects.extend(recovery.resend().into_iter().map(|effect| (*show, effect)));
             }
         }
         let new: Vec<u8> =
             unwhole.into_iter().filter(|show| !process.recoveries.contains_key(show)).collect();
         for (show, effect) in effects {
-            self.carry_out_recovery(who, show, vec![effect]);
+            self.carry_out_recovery(run_id, show, vec![effect]);
         }
         for show in new {
             if self.chance.chance(300) {
-                let read = Event::ToRegistry(ToRegistry::ReadShow { who, show });
-                self.send(Place::Region(who.at.region), Place::Registry, read);
+                let read = Event::ToRegistry(ToRegistry::ReadShow { run_id, show });
+                self.send(Place::Region(run_id.at.region), Place::Registry, read);
             }
         }
     }
 
     /// Starts the recovery of one show, with a record that the registry sent after it had recorded the new
     /// incarnation.
-    pub fn show_read(&mut self, who: ProcessRun, record: &ShowRecord, incarnations: &[u64]) {
+    pub fn show_read(&mut self, run_id: ProcessRun, record: &ShowRecord, incarnations: &[u64]) {
         let Some(show) = self.names.show(record.id) else { return };
         let now = self.now;
         let rules = self.rules;
-        let own = self.databases[usize::from(who.at.region)].replica(show).head.clone();
-        let Some(process) = self.processes.get(&who.at) else { return };
-        let present = incarnations.get(usize::from(who.at.region)).copied();
+        let own = self.databases[usize::from(run_id.at.region)].replica(show).head.clone();
+        let Some(process) = self.processes.get(&run_id.at) else { return };
+        let present = incarnations.get(usize::from(run_id.at.region)).copied();
         let connected = process.connection.map(|connection| connection.incarnation);
         if present != connected || own.incarnation == present.unwrap_or(0) {
             return;
@@ -155,44 +155,44 @@ impl World {
         }
         let term = Term {
             ballot: Ballot { epoch: record.epoch, session: 0, attempt: 0 },
-            own: who.at.region,
+            own: run_id.at.region,
             replicas: self.names.regions_of(&record.replicas),
             prior: self.names.regions_of(&record.prior),
             incarnations: (0..).zip(incarnations.iter().copied()).collect(),
         };
         self.counts.add("recovery: began");
-        self.trace.say(now, || format!("{who:?} recovers show {show} at epoch {}", record.epoch));
+        self.trace.log(now, || format!("{run_id:?} recovers show {show} at epoch {}", record.epoch));
         match Recovery::start(rules, term, own) {
             Ok((recovery, effects)) => {
-                if let Some(process) = self.alive(who) {
+                if let Some(process) = self.alive(run_id) {
                     process.recoveries.insert(show, (recovery, now));
                 }
-                self.carry_out_recovery(who, show, effects);
+                self.carry_out_recovery(run_id, show, effects);
             }
             Err(_) => self.counts.add("recovery: alone"),
         }
     }
 
     /// An answer to a recovering store arrived.
-    pub fn reported(&mut self, who: ProcessRun, region: u8, show: u8, reply: Reply<Sim>) {
-        let Some(process) = self.alive(who) else { return };
+    pub fn reported(&mut self, run_id: ProcessRun, region: u8, show: u8, reply: Reply<Sim>) {
+        let Some(process) = self.alive(run_id) else { return };
         let Some((recovery, _)) = process.recoveries.get_mut(&show) else { return };
         if recovery.ballot() != reply.ballot {
             return;
         }
         let effects = recovery.answered(&region, reply);
-        self.carry_out_recovery(who, show, effects);
+        self.carry_out_recovery(run_id, show, effects);
     }
 
-    fn carry_out_recovery(&mut self, who: ProcessRun, show: u8, effects: Vec<RecoveryEffect<Sim>>) {
+    fn carry_out_recovery(&mut self, run_id: ProcessRun, show: u8, effects: Vec<RecoveryEffect<Sim>>) {
         for effect in effects {
             match effect {
                 RecoveryEffect::Send { to, request } => {
                     self.counts.request(&request);
-                    self.send_to_peer(who, to, show, request);
+                    self.send_to_peer(run_id, to, show, request);
                 }
                 RecoveryEffect::Restore(restore) => {
-                    self.submit(who, show, StoreWork::Restore(Box::new(restore)));
+                    self.submit(run_id, show, StoreWork::Restore(Box::new(restore)));
                 }
                 RecoveryEffect::Again => self.counts.add("recovery: again"),
             }

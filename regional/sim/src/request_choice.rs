@@ -3,7 +3,7 @@
 use common::{PaymentId, RefundId, ReservationId, TicketId, UserId};
 use show::{
     Cancel, ChangeSeats, ChangeShow, CheckIn, Command, Contact, CorrectableFacts, Exit, ManualRefund, Method,
-    MoveSeats, NewRefund, Origin, Reserve, StartPayment, UndoScan, Wish,
+    MoveSeats, NewRefund, Origin, Reserve, SeatSelection, StartPayment, UndoScan,
 };
 
 use crate::client::KnownState;
@@ -47,7 +47,7 @@ const SEATS: [&str; 16] =
 
 impl World {
     /// What a client wants of a show now. An inner None is a read.
-    pub fn wish(
+    pub fn choose_request(
         &mut self,
         show: u8,
         user: UserId,
@@ -64,7 +64,7 @@ impl World {
             let free = world.chance.chance(60).then(|| "free".to_owned());
             SEATS[from..].iter().take(count).map(|seat| ((*seat).to_owned(), free.clone())).collect()
         };
-        let reserve = |world: &mut Self, wish: Wish| {
+        let reserve = |world: &mut Self, selection: SeatSelection| {
             let id = ReservationId::new(id, at, world.chance32());
             // Some guests share an address.
             let guest = world.chance.chance(300);
@@ -77,7 +77,7 @@ impl World {
                 customer,
                 contact,
                 details: None,
-                wish,
+                selection,
                 origin,
                 by_staff,
             })
@@ -85,12 +85,12 @@ impl World {
         Some(match self.chance.weighed(&WANTS)? {
             Want::Read => ("read", None),
             Want::Reserve => {
-                let wish = Wish::Seats(seats(self));
-                ("reserve", Some(reserve(self, wish)))
+                let selection = SeatSelection::Seats(seats(self));
+                ("reserve", Some(reserve(self, selection)))
             }
             Want::Best => {
                 let count = usize::try_from(self.chance.between(1, 4)).unwrap_or(1);
-                ("best", Some(reserve(self, Wish::Best { count, kind: None, category: None })))
+                ("best", Some(reserve(self, SeatSelection::Best { count, kind: None, category: None })))
             }
             Want::Change => {
                 let reservation = *self.chance.one(&known.own)?;
@@ -222,21 +222,21 @@ impl World {
         &mut self,
         show: u8,
         known: &KnownState,
-        reserve: impl Fn(&mut Self, Wish) -> Command,
+        reserve: impl Fn(&mut Self, SeatSelection) -> Command,
     ) -> Option<Command> {
         let id = self.names.shows[usize::from(show)];
         let at = wall(0, 0);
         let seat = |name: &str, category: Option<&str>| (name.to_owned(), category.map(str::to_owned));
         let refund = RefundId::new(id, at, self.chance32());
-        let nobodys = ReservationId::new(id, at, 7);
+        let unknown_id = ReservationId::new(id, at, 7);
         Some(match self.chance.below(11) {
-            0 => reserve(self, Wish::Seats(vec![seat("Z9", None)])),
-            1 => reserve(self, Wish::Seats(vec![seat("C1", Some("royal"))])),
-            2 => reserve(self, Wish::Seats(Vec::new())),
-            3 => reserve(self, Wish::Seats(vec![seat("C1", None), seat("C1", None)])),
-            4 => reserve(self, Wish::Seats(vec![seat("A2", None)])),
-            5 => reserve(self, Wish::Best { count: 17, kind: None, category: None }),
-            6 => Command::Cancel(Cancel { reservation: nobodys, seats: None, by_staff: false, refund }),
+            0 => reserve(self, SeatSelection::Seats(vec![seat("Z9", None)])),
+            1 => reserve(self, SeatSelection::Seats(vec![seat("C1", Some("royal"))])),
+            2 => reserve(self, SeatSelection::Seats(Vec::new())),
+            3 => reserve(self, SeatSelection::Seats(vec![seat("C1", None), seat("C1", None)])),
+            4 => reserve(self, SeatSelection::Seats(vec![seat("A2", None)])),
+            5 => reserve(self, SeatSelection::Best { count: 17, kind: None, category: None }),
+            6 => Command::Cancel(Cancel { reservation: unknown_id, seats: None, by_staff: false, refund }),
             7 => {
                 let payment = PaymentId::new(id, at, 7);
                 Command::Refund(NewRefund { id: refund, payment, amount: None, reason: "x".into() })
@@ -250,7 +250,7 @@ impl World {
                 let seats = vec![seat("C2", None)];
                 Command::ChangeSeats(ChangeSeats { reservation, seats, by_staff: true })
             }
-            _ => reserve(self, Wish::Seats(vec![seat("B1", None), seat("B3", None)])),
+            _ => reserve(self, SeatSelection::Seats(vec![seat("B1", None), seat("B3", None)])),
         })
     }
 }

@@ -136,8 +136,8 @@ impl World {
             self.start(at);
             // The session is requested before the region's shows are created, so that the registry accepts
             // them.
-            let who = self.processes[&at].who();
-            self.open_session(who);
+            let run_id = self.processes[&at].run_id();
+            self.open_session(run_id);
         }
         for no in 0..self.setup.shows {
             let facts = &self.facts[usize::from(no)];

@@ -27,7 +27,7 @@ impl Trace {
         self.digest = mix(self.digest ^ word);
     }
 
-    pub fn say(&mut self, now: Ms, what: impl FnOnce() -> String) {
+    pub fn log(&mut self, now: Ms, what: impl FnOnce() -> String) {
         if let Some(words) = &mut self.words {
             words.push_back(format!("{:>7.3} {}", now as f64 / 1_000.0, what()));
             if words.len() > KEPT {
@@ -38,7 +38,7 @@ impl Trace {
 }
 
 /// A request as text.
-pub fn asks(request: &Request<Sim>) -> String {
+pub fn describe_request(request: &Request<Sim>) -> String {
     match request {
         Request::Append(append) | Request::Extend(append) => {
             let (from, upto) = (append.prev.seq, append.upto());

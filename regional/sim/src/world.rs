@@ -77,7 +77,7 @@ impl World {
     pub fn fail(&mut self, invariant: &'static str, why: impl Into<String>) {
         if self.broken.is_none() {
             let why = why.into();
-            self.trace.say(self.now, || format!("BROKEN {invariant}: {why}"));
+            self.trace.log(self.now, || format!("BROKEN {invariant}: {why}"));
             self.broken = Some(Violation { invariant, why, at: self.now });
         }
     }
@@ -143,18 +143,20 @@ impl World {
         self.trace.mix(no);
         match event {
             Event::Arrives(at, message) => self.arrives(at, message),
-            Event::Held(who, message) => {
-                if self.alive(who).is_some() {
-                    self.arrives(who.at, message);
+            Event::Held(run_id, message) => {
+                if self.alive(run_id).is_some() {
+                    self.arrives(run_id.at, message);
                 }
             }
-            Event::For(who, happening) => self.happens(who, happening),
+            Event::For(run_id, happening) => self.happens(run_id, happening),
             Event::Store(operation) => self.transact(operation),
-            Event::ToRegistry(message) => self.registry_hears(message),
+            Event::ToRegistry(message) => self.registry_receives(message),
             Event::RegistryTick => self.registry_tick(),
-            Event::ToGateway(call, attempt) => self.gateway_hears(call, attempt),
+            Event::ToGateway(call, attempt) => self.gateway_receives(call, attempt),
             Event::Again(call) => self.attempt(call),
-            Event::ToProvider(job, who, ask) => self.provider_hears(job, who, ask),
+            Event::ToProvider(job, run_id, provider_call) => {
+                self.provider_receives(job, run_id, provider_call)
+            }
             Event::Late(payment) => self.comes_true(payment),
             Event::RefundEnds(refund) => self.refund_ends(refund),
             Event::Client(client) => self.client_acts(client),
@@ -169,8 +171,8 @@ impl World {
     }
 
     /// The process, if this life of it has not ended.
-    pub fn alive(&mut self, who: ProcessRun) -> Option<&mut Process> {
-        self.processes.get_mut(&who.at).filter(|process| process.is_up && process.life == who.life)
+    pub fn alive(&mut self, run_id: ProcessRun) -> Option<&mut Process> {
+        self.processes.get_mut(&run_id.at).filter(|process| process.is_up && process.life == run_id.life)
     }
 
     fn back_up(&mut self) {

@@ -5,14 +5,14 @@ use std::collections::BTreeSet;
 
 use common::UserId;
 use common::proto::audit::Line as SentLine;
-use engine::host::{CommandResult, HostError};
+use engine::host::{CommandResult, LeaderError};
 use engine::testing::{database, owned_by, show};
 use raft::client::{Refused, RegistryError};
 use serde_json::{Value, json};
 use show::testing::{Stage, facts};
 use show::{
     Cancel, ChangeShow, CheckIn, Command, CommandRequest, Contact, Created, Decision, MoveSeats, NewRefund,
-    Reserve, Wish,
+    Reserve, SeatSelection,
 };
 use tokio_util::sync::CancellationToken;
 
@@ -218,7 +218,7 @@ fn staff_actions_on_a_show_are_audited_and_customer_actions_are_not() {
         customer: None,
         contact: Some(Contact::new([1; 6], b"somebody@example.org")),
         details: None,
-        wish: Wish::Best { count: 3, kind: Some(show::SeatType::Premium), category: None },
+        selection: SeatSelection::Best { count: 3, kind: Some(show::SeatType::Premium), category: None },
         origin: None,
         by_staff: true,
     };
@@ -335,13 +335,13 @@ fn staff_actions_on_a_show_are_audited_and_customer_actions_are_not() {
     ];
     let mut expected = Vec::new();
     for (command, action, target, before, after) in table {
-        let decision = stage.ask(by_staff(staff, command.clone()));
+        let decision = stage.submit(by_staff(staff, command.clone()));
         assert!(matches!(decision, Decision::Do(_)), "{command:?}: {decision:?}");
         expected.push((action, target, before, after));
     }
     // The system cancels the remaining reservations, because the show was canceled.
-    stage.tell(Command::CancelRest { limit: 10, chance: 77 });
-    let decision = strict.ask(by_staff(staff, Command::Reserve(reserve)));
+    stage.execute(Command::CancelRest { limit: 10, chance: 77 });
+    let decision = strict.submit(by_staff(staff, Command::Reserve(reserve)));
     assert!(matches!(decision, Decision::Do(_)), "{decision:?}");
 
     let audit_lines = |stage: &Stage| -> Vec<Line> {
@@ -404,7 +404,7 @@ fn a_cancellation_by_staff_is_audited_with_the_state_at_that_time() {
     for (seat, chance) in [("A4", 1), ("A3", 2)] {
         let refund = common::RefundId::new(id, stage.now, chance);
         let seats = Some(vec![seat.to_owned()]);
-        let decision = stage.ask(by_staff(
+        let decision = stage.submit(by_staff(
             staff,
             Command::Cancel(Cancel { reservation: paid, seats, by_staff: true, refund }),
         ));
@@ -432,7 +432,7 @@ async fn audit_lines_are_written_with_the_read_models_and_survive_their_loss() {
     let projector = tokio::spawn(crate::projector(&app).run(stop.clone()));
     let staff = UserId::new();
     let block = |seat: &str| Command::Block { seats: vec![seat.into()], reason: "broken".into() };
-    let done = |answer: Result<(_, CommandResult), HostError>| {
+    let done = |answer: Result<(_, CommandResult), LeaderError>| {
         assert!(matches!(answer.unwrap().1, CommandResult::Done { .. }))
     };
     done(app.engine.leaders.execute(id, by_staff(staff, block("A3"))).await);

@@ -218,7 +218,7 @@ async fn a_broken_stream_resumes_at_its_position() {
     global.cut();
     global.publish(2, movie(film, 2, "Metropolis, restored", false));
     reached(&database, 2).await;
-    assert_eq!(global.asked(), [0, 1]);
+    assert_eq!(global.requested_positions(), [0, 1]);
     global.publish(3, movie(film, 3, "Metropolis, restored", true));
     // A late message with an older version does not restore the deleted film.
     global.publish(4, movie(film, 2, "Metropolis, restored", false));

@@ -32,16 +32,16 @@ fn a_customer_gets_notices_of_the_payment_and_of_the_shows_cancellation() {
     let (second, _) = stage.buy(bob, &["B1"]);
     let refund = common::RefundId::new(second.show(), stage.now, 1);
     let command = Command::Cancel(Cancel { reservation: second, seats: None, by_staff: false, refund });
-    stage.ask(CommandRequest { command, by: Some(bob), key: None, trace: None, from: None });
+    stage.submit(CommandRequest { command, by: Some(bob), key: None, trace: None, from: None });
     assert!(stage.reservation(second).seats.is_empty());
     // Reservations that were never paid, one of them without an account.
     stage.reserve(eve, &["B2"]).unwrap();
     stage
-        .wish(Wanted { contact: Some(Contact::counted("x@example.org")), ..Wanted::seats(&["B3"]) })
+        .reserve_with(Wanted { contact: Some(Contact::counted("x@example.org")), ..Wanted::seats(&["B3"]) })
         .unwrap();
     let reference = stage.reservation(first).reference.to_string();
-    stage.tell(Command::CancelShow { reason: "flood".into() });
-    stage.tell(Command::CancelRest { limit: 10, chance: 77 });
+    stage.execute(Command::CancelShow { reason: "flood".into() });
+    stage.execute(Command::CancelRest { limit: 10, chance: 77 });
     let notices = derive_notices(&stage, true);
     let expected = [
         ("order_confirmed", Recipient::Customer(ann), json!(["A3", "A4"])),
@@ -77,11 +77,11 @@ fn rescheduling_creates_one_notice_for_each_paid_reservation() {
     let at = was + SignedDuration::from_hours(1);
     let reschedule =
         |starts_at| Command::ChangeShow(ChangeShow { starts_at: Some(starts_at), ..ChangeShow::default() });
-    stage.tell(reschedule(at));
+    stage.execute(reschedule(at));
     stage.now += SignedDuration::from_secs(1);
     stage.buy(late, &["B4"]);
     stage.now += SignedDuration::from_secs(1);
-    stage.tell(reschedule(was));
+    stage.execute(reschedule(was));
 
     let all = derive_notices(&stage, true);
     let times: Vec<&Notice> = all.iter().filter(|notice| notice.kind == "show_rescheduled").collect();
@@ -112,13 +112,13 @@ fn ticket_holders_get_a_notice_if_another_time_zone_changes_the_local_time() {
     let mut stage = Stage::new();
     let (paid, _) = stage.buy(ann, &["A3"]);
     stage.reserve(eve, &["B3"]).unwrap();
-    let mut correct = |facts: CorrectableFacts| stage.tell(Command::CorrectFacts(facts));
+    let mut correct = |facts: CorrectableFacts| stage.execute(Command::CorrectFacts(facts));
     let zone = |name: &str| CorrectableFacts { time_zone: Some(name.into()), ..CorrectableFacts::default() };
     correct(CorrectableFacts { title: Some("Oz".into()), ..CorrectableFacts::default() });
     // The clocks of both cities show the same time.
     correct(zone("Europe/Paris"));
     correct(zone("Europe/London"));
-    stage.tell(Command::ChangeShow(ChangeShow {
+    stage.execute(Command::ChangeShow(ChangeShow {
         starts_at: Some(stage.show.starts_at + SignedDuration::from_hours(1)),
         ..ChangeShow::default()
     }));
@@ -138,7 +138,7 @@ fn ticket_holders_get_a_notice_if_another_time_zone_changes_the_local_time() {
 fn corrections_of_a_paid_order_create_notices_for_its_customer() {
     let mut stage = Stage::new();
     let old = Some(Contact::new([7; 6], b"old"));
-    let reservation = stage.wish(Wanted { contact: old, ..Wanted::seats(&["B3", "B4"]) }).unwrap();
+    let reservation = stage.reserve_with(Wanted { contact: old, ..Wanted::seats(&["B3", "B4"]) }).unwrap();
     stage.start_payment(reservation, Method::Cash).unwrap();
     let moves = vec![("B4".into(), "A4".into())];
     let reason = "broken".into();
@@ -151,7 +151,7 @@ fn corrections_of_a_paid_order_create_notices_for_its_customer() {
         chance: 9,
     }));
     let new = Contact::new([8; 6], b"new");
-    stage.tell(Command::RequestConfirmation { reservation, contact: Some(new.clone()) });
+    stage.execute(Command::RequestConfirmation { reservation, contact: Some(new.clone()) });
     let all = derive_notices(&stage, true);
     let [_, moved, confirmed] = &all[..] else { panic!("{all:?}") };
     assert_eq!(
@@ -167,7 +167,7 @@ fn a_guest_gets_notices_only_if_an_address_was_given() {
     let mut stage = Stage::new();
     let contact = Contact::new([7; 6], &[2, 0, 0, 1]);
     for (seat, contact) in [("B3", Some(contact.clone())), ("B4", None)] {
-        let held = stage.wish(Wanted { contact, ..Wanted::seats(&[seat]) }).unwrap();
+        let held = stage.reserve_with(Wanted { contact, ..Wanted::seats(&[seat]) }).unwrap();
         stage.start_payment(held, Method::Cash).unwrap();
     }
     let expected = [("order_confirmed", Recipient::Guest(contact), json!(["B3"]))];

@@ -180,15 +180,15 @@ pub async fn start_move(
     let Some(to) = app.regions().iter().find(|region| region.as_str() == to).cloned() else {
         return Err(Problem::conflict("unknown-region", "there is no region of that name; see /v1/regions"));
     };
-    let asked = if_epoch.unwrap_or(host.epoch);
-    tracing::warn!(show = %id, %to, epoch = asked, by = operator_name(&authorized), "operator moves a show");
+    let expected_epoch = if_epoch.unwrap_or(host.epoch);
+    tracing::warn!(show = %id, %to, epoch = expected_epoch, by = operator_name(&authorized), "operator moves a show");
     let line = Line::new(app.region(), authorized.user(), origin.address_text(), "show.move", id.to_string());
     let order = RegistryCommandRecord::begin(
         &app,
         line.before(json!({ "owner": app.region(), "epoch": host.epoch })),
     )
     .await?;
-    let moved = app.registry.move_show(id, &to, asked).await;
+    let moved = app.registry.move_show(id, &to, expected_epoch).await;
     order
         .record_outcome(&app, &moved, |record| json!({ "owner": record.owner, "epoch": record.epoch }))
         .await;

@@ -64,7 +64,7 @@ pub(super) async fn query_provider(
         return Ok(Progress { host, action_url: None });
     }
     saga::settle_after_hint(app, &host, payment).await.map_err(|error| match error {
-        SettlementError::Host(error) => error.into(),
+        SettlementError::Leader(error) => error.into(),
         _ => Problem::unavailable("provider-unavailable", "the payment provider does not respond", 5),
     })
 }

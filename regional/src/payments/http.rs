@@ -187,7 +187,7 @@ async fn carry_out(
                 host.read(|show| show.payments.get(&payment.id).map(WithId::to_owned)).unwrap_or(payment);
             Ok(answer(&host, &payment, action_url, repeated))
         }
-        Err(SettlementError::Host(error)) => Err(error.into()),
+        Err(SettlementError::Leader(error)) => Err(error.into()),
         Err(error) => {
             tracing::warn!(payment = %payment.id, %error, "cannot settle a payment yet, will retry");
             Ok(answer(&host, &payment, None, repeated))

@@ -74,7 +74,7 @@ pub struct Sale {
 
 /// How the customer pays.
 #[derive(Clone, Copy)]
-pub struct Means<'a> {
+pub struct ChargeOptions<'a> {
     pub token: &'a str,
     /// Where the provider redirects the customer after an action.
     pub return_url: Option<&'a str>,
@@ -92,7 +92,7 @@ pub trait Provider: Send + Sync {
         &self,
         payment: Target<'_>,
         amount: Money,
-        means: Means<'_>,
+        options: ChargeOptions<'_>,
     ) -> Result<Charge, ProviderError>;
     /// Returns the charge with this id, or `None` if the provider does not know it.
     async fn find(&self, payment: Target<'_>) -> Result<Option<Charge>, ProviderError>;
@@ -226,9 +226,9 @@ impl Provider for HttpProvider {
         &self,
         payment: Target<'_>,
         amount: Money,
-        means: Means<'_>,
+        options: ChargeOptions<'_>,
     ) -> Result<Charge, ProviderError> {
-        let Means { token, return_url } = means;
+        let ChargeOptions { token, return_url } = options;
         let body = NewCharge {
             id: own_id(payment)?,
             amount: amount.amount,

@@ -9,7 +9,7 @@
 use std::time::Duration;
 
 use common::{Money, PaymentId, ShowId};
-use engine::host::HostError;
+use engine::host::LeaderError;
 use jiff::{SignedDuration, Timestamp};
 use show::steps::ChargeStatus;
 use show::{Payment, PaymentStatus, Show, WithId};
@@ -115,8 +115,8 @@ impl ProviderComparison {
             let own: Vec<_> = own.filter(|(id, _)| self.app.engine.owns(id.show())).collect();
             for (id, listed) in self.differing_from_read_models(own).await? {
                 match self.compare(id, listed, &mut found).await {
-                    Ok(()) | Err(SettlementError::Host(HostError::NotOwner { .. } | HostError::Archived)) => {
-                    }
+                    Ok(())
+                    | Err(SettlementError::Leader(LeaderError::NotOwner { .. } | LeaderError::Archived)) => {}
                     Err(why) => {
                         is_complete = false;
                         tracing::warn!(payment = %id, %why, "cannot compare a payment now, will retry");
@@ -164,7 +164,7 @@ impl ProviderComparison {
         found: &mut Differences,
     ) -> Result<(), SettlementError> {
         let host = match self.app.engine.leaders.get(id.show()).await {
-            Err(HostError::NoShow) => {
+            Err(LeaderError::NoShow) => {
                 let amount = listed.amount.saturating_sub(listed.refunded);
                 if amount > 0 {
                     found.stray += 1;

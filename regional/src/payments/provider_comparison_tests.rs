@@ -13,7 +13,7 @@ use show::{Command, CommandRequest, Event, Method, Outcome, StartPayment};
 
 use super::*;
 use crate::payments::{Changes, Provider};
-use crate::payments::{Means, Target};
+use crate::payments::{ChargeOptions, Target};
 use crate::testing::process_by;
 
 #[derive(Clone, Default)]
@@ -48,7 +48,7 @@ impl Books {
 
 #[tonic::async_trait]
 impl Provider for Books {
-    async fn charge(&self, _: Target<'_>, _: Money, _: Means<'_>) -> Result<Charge, ProviderError> {
+    async fn charge(&self, _: Target<'_>, _: Money, _: ChargeOptions<'_>) -> Result<Charge, ProviderError> {
         panic!("the comparison must not charge")
     }
 
@@ -94,7 +94,7 @@ impl Provider for Books {
     }
 }
 
-async fn ask(app: &App, show: ShowId, command: Command) {
+async fn execute(app: &App, show: ShowId, command: Command) {
     let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
     let (_, answer) = app.engine.leaders.execute(show, request).await.unwrap();
     assert!(matches!(answer, CommandResult::Done { .. }), "{answer:?}");
@@ -113,7 +113,7 @@ async fn begun(app: &App, show: ShowId, seat: &str) -> (PaymentId, i64) {
     let token = Some("tok".to_owned());
     let chance = rand::random();
     let start = StartPayment { id, reservation, method: Method::Card, token, chance };
-    ask(app, show, Command::StartPayment(start)).await;
+    execute(app, show, Command::StartPayment(start)).await;
     let host = app.engine.leaders.get(show).await.unwrap();
     (id, host.read(|show| show.payments.get(&id).unwrap().amount))
 }
@@ -122,7 +122,7 @@ async fn settled(app: &App, id: PaymentId, outcome: Outcome) {
     let show = id.show();
     let refund = RefundId::new(show, Timestamp::now(), rand::random());
     let chance = rand::random();
-    ask(app, show, Command::SettlePayment { payment: id, outcome, chance, refund }).await;
+    execute(app, show, Command::SettlePayment { payment: id, outcome, chance, refund }).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -6,7 +6,7 @@ use std::collections::{HashMap, HashSet};
 use std::time::{Duration, Instant};
 
 use common::{PaymentId, RefundId, ShowId};
-use engine::host::{CommandResult, HostError};
+use engine::host::{CommandResult, LeaderError};
 use futures::StreamExt;
 use jiff::{SignedDuration, Timestamp};
 use show::steps::{Waiting, waiting};
@@ -225,7 +225,7 @@ struct OpenWork {
 fn report(what: &impl std::fmt::Display, result: Result<(), saga::SettlementError>) {
     match result {
         // Another region owns the show, and its reconciler handles it.
-        Ok(()) | Err(saga::SettlementError::Host(HostError::NotOwner { .. })) => {}
+        Ok(()) | Err(saga::SettlementError::Leader(LeaderError::NotOwner { .. })) => {}
         Err(why) => tracing::warn!(%what, %why, "cannot settle now, will retry"),
     }
 }

@@ -2,21 +2,21 @@
 //! webhook and the reconciler all use the same steps, which may run in any order and be repeated.
 
 use common::{Money, PaymentId, RefundId, ShowBound, ShowId};
-use engine::host::{CommandResult, HostError, ShowHandle};
+use engine::host::{CommandResult, LeaderError, ShowHandle};
 use jiff::Timestamp;
 use show::refund_steps::{RefundCall, RefundNext, RefundSteps, Refunded};
 use show::steps::{Call, Next, ProviderError, Steps, goes_back_by_provider};
 use show::{Command, CommandRequest, Event, Outcome, Owned, Payment, RefundStatus, WithId};
 
 use super::provider::Sale;
-use super::{Means, Target, owed};
+use super::{ChargeOptions, Target, owed};
 use crate::app::App;
 
 /// Why a payment or refund cannot be completed now. The reconciler tries again.
 #[derive(Debug, thiserror::Error)]
 pub enum SettlementError {
     #[error(transparent)]
-    Host(#[from] HostError),
+    Leader(#[from] LeaderError),
     #[error(transparent)]
     Provider(#[from] ProviderError),
     #[error("the database: {0}")]
@@ -47,8 +47,8 @@ pub async fn charge(
         cinema: show.plan.facts.cinema,
         title: show.plan.facts.title.clone(),
     });
-    let means = Means { token: payment.token().unwrap_or_default(), return_url };
-    let outcome = match stripe.prepare(&sale, means).await {
+    let options = ChargeOptions { token: payment.token().unwrap_or_default(), return_url };
+    let outcome = match stripe.prepare(&sale, options).await {
         Ok(reference) => Outcome::Prepared { reference },
         Err(error) => {
             tracing::warn!(payment = %payment.id, %error, "cannot prepare a payment");
@@ -117,18 +117,20 @@ async fn run_steps(
 ) -> Result<Progress, SettlementError> {
     let (amount, token) = (money(host, payment.amount), payment.token().unwrap_or_default());
     loop {
-        let heard = match call {
-            Call::Charge => {
-                app.provider.charge(payment.into(), amount, Means { token, return_url }).await.map(Some)
-            }
+        let call_result = match call {
+            Call::Charge => app
+                .provider
+                .charge(payment.into(), amount, ChargeOptions { token, return_url })
+                .await
+                .map(Some),
             Call::Find => app.provider.find(payment.into()).await,
             Call::Cancel => app.provider.cancel(payment.into(), amount).await,
         };
-        if let Err(error) = &heard {
+        if let Err(error) = &call_result {
             tracing::warn!(payment = %payment.id, ?call, %error, "a call to the provider failed");
         }
-        let action_url = heard.as_ref().ok().and_then(|charge| charge.as_ref()?.action_url.clone());
-        match steps.heard(heard) {
+        let action_url = call_result.as_ref().ok().and_then(|charge| charge.as_ref()?.action_url.clone());
+        match steps.advance(call_result) {
             Next::Call(next) => call = next,
             Next::CallLater(next, pause) => {
                 tokio::time::sleep(pause).await;
@@ -152,7 +154,7 @@ async fn execute(
     app: &App,
     show: ShowId,
     command: Command,
-) -> Result<(ShowHandle, CommandResult), HostError> {
+) -> Result<(ShowHandle, CommandResult), LeaderError> {
     let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
     app.engine.leaders.execute(show, request).await
 }
@@ -167,7 +169,7 @@ pub async fn journal(app: &App, payment: PaymentId, outcome: Outcome) -> Result<
     let (host, answer) = execute(app, show, command).await?;
     let started = match &answer {
         CommandResult::Refused { refusal, .. } => {
-            return Err(HostError::Broken(format!("{payment} cannot be settled: {refusal:?}")).into());
+            return Err(LeaderError::Broken(format!("{payment} cannot be settled: {refusal:?}")).into());
         }
         CommandResult::Done { group, .. } => {
             group.events.iter().any(|event| matches!(event, Event::PaymentUnclaimed { .. }))
@@ -247,7 +249,7 @@ pub async fn execute_refund(
         Some((refund.to_owned(), show.payment_of(&refund).to_owned()))
     });
     let Some((refund, payment)) = found else {
-        return Err(HostError::Broken(format!("{refund} is not in its show")).into());
+        return Err(LeaderError::Broken(format!("{refund} is not in its show")).into());
     };
     if refund.status != RefundStatus::Pending {
         return Ok(());
@@ -305,11 +307,11 @@ async fn run_refund(
     (mut steps, mut call): (RefundSteps, RefundCall),
 ) -> Result<Refunded, ProviderError> {
     loop {
-        let heard = match call {
+        let call_result = match call {
             RefundCall::Send => app.provider.refund(refund, payment, amount).await.map(Some),
             RefundCall::Find => app.provider.find_refund(refund, payment).await,
         };
-        match steps.heard(heard) {
+        match steps.advance(call_result) {
             RefundNext::Call(next) => call = next,
             RefundNext::Known(refunded) => return Ok(refunded),
             RefundNext::Stuck(error) => return Err(error),

@@ -10,7 +10,7 @@ use axum::response::IntoResponse;
 use common::http::Path;
 use common::webhook_signature::SigningSecret;
 use common::{PaymentId, Problem};
-use engine::host::HostError;
+use engine::host::LeaderError;
 use http::{HeaderMap, StatusCode};
 use jiff::Timestamp;
 use show::WithId;
@@ -55,12 +55,12 @@ pub async fn receive(
     };
     match settle(&app, id).await {
         Ok(()) => Ok(StatusCode::NO_CONTENT),
-        Err(SettlementError::Host(HostError::NoShow | HostError::Archived)) => {
+        Err(SettlementError::Leader(LeaderError::NoShow | LeaderError::Archived)) => {
             // If the money is ours, the comparison with the provider finds it.
             tracing::warn!(payment = %id, "a webhook about a payment that no journal contains");
             Ok(StatusCode::NO_CONTENT)
         }
-        Err(SettlementError::Host(error)) => Err(error.into()),
+        Err(SettlementError::Leader(error)) => Err(error.into()),
         Err(error) => {
             tracing::warn!(payment = %id, %error, "cannot process a webhook now");
             Err(Problem::unavailable("provider-unavailable", "the provider's books cannot be read now", 5))
@@ -74,7 +74,7 @@ async fn settle(app: &App, id: PaymentId) -> Result<(), SettlementError> {
         // Only the present leader may decide that the payment does not exist, because the provider does not repeat a
         // webhook after that.
         host.prove_current().await?;
-        return Err(HostError::NoShow.into());
+        return Err(LeaderError::NoShow.into());
     };
     saga::settle_after_hint(app, &host, &payment).await.map(drop)
 }

@@ -120,8 +120,8 @@ async fn a_corrected_address_gets_the_confirmation_and_is_limited() {
     assert_eq!(paid.status, 201, "{}", paid.body);
     assert_eq!(staff.send("POST", &target, "6", json!({})).await.status, 200);
     assert_eq!(staff.send("POST", &target, "7", to("ada@example.org")).await.status, 200);
-    let asked: Vec<_> = global.confirmations().into_iter().rev().take(2).collect();
-    let seen: Vec<_> = asked.iter().map(|r| (r.user_id.as_str(), r.address.as_str())).collect();
+    let latest: Vec<_> = global.confirmations().into_iter().rev().take(2).collect();
+    let seen: Vec<_> = latest.iter().map(|r| (r.user_id.as_str(), r.address.as_str())).collect();
     assert_eq!(seen, [("", "ada@example.org"), ("", "adda@example.org")]);
     stop.cancel();
 }

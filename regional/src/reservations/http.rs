@@ -21,7 +21,8 @@ use utoipa_axum::routes;
 
 use super::details::Details;
 use super::requests::{
-    BestSeats, ChangedSeats, NewCancellation, NewReservation, WantedSeat, contact, is_for_guest, wanted, wish,
+    BestSeats, ChangedSeats, NewCancellation, NewReservation, WantedSeat, contact, is_for_guest, selection,
+    wanted,
 };
 use super::view::ReservationView;
 use super::{access, corrections, list};
@@ -102,7 +103,7 @@ async fn reserve(
     RequiredIdempotencyKey(key): RequiredIdempotencyKey,
     Json(body): Json<NewReservation>,
 ) -> Result<Response, ErrorResponse> {
-    let wish = wish(&body)?;
+    let selection = selection(&body)?;
     let address = contact(body.contact_email.as_deref())?;
     let details = Details::of(&body)?;
     let actor = authorized.actor()?;
@@ -143,7 +144,7 @@ async fn reserve(
         customer,
         contact,
         details,
-        wish,
+        selection,
         origin: origin_of_buyer,
         by_staff,
     });

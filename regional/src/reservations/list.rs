@@ -68,7 +68,7 @@ pub(crate) async fn owned(
     filters: &[&(dyn ToSql + Sync)],
     limit: i64,
     mut after: Option<ListPosition>,
-    is_told: impl Fn(&Row) -> bool,
+    is_listed: impl Fn(&Row) -> bool,
 ) -> Result<Vec<Row>, Problem> {
     let wanted = limit + 1;
     let mut found = Vec::new();
@@ -81,7 +81,7 @@ pub(crate) async fn owned(
         let is_last = i64::try_from(rows.len()).is_ok_and(|count| count < wanted);
         after = rows.last().map(ListPosition::of_row);
         found.extend(
-            rows.into_iter().filter(|row| app.engine.owns(ShowId(row.get("show_id"))) && is_told(row)),
+            rows.into_iter().filter(|row| app.engine.owns(ShowId(row.get("show_id"))) && is_listed(row)),
         );
         if is_last || i64::try_from(found.len()).is_ok_and(|count| count >= wanted) {
             found.truncate(usize::try_from(wanted).unwrap_or(usize::MAX));

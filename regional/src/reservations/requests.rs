@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use common::{FieldError, Problem};
 use serde::{Deserialize, Serialize};
-use show::{SeatType, Wish};
+use show::{SeatSelection, SeatType};
 use utoipa::ToSchema;
 
 /// The maximum number of seats in a request.
@@ -87,9 +87,9 @@ pub struct NewCancellation {
 }
 
 /// Converts the request into the show core's form: either named seats or `best`.
-pub fn wish(body: &NewReservation) -> Result<Wish, Problem> {
+pub fn selection(body: &NewReservation) -> Result<SeatSelection, Problem> {
     match (&body.seats, &body.best) {
-        (Some(seats), None) => wanted(seats).map(Wish::Seats),
+        (Some(seats), None) => wanted(seats).map(SeatSelection::Seats),
         (None, Some(best)) => {
             if !(1..=MAX_SEATS).contains(&best.count) {
                 return Err(Problem::invalid("best.count", format!("must be between 1 and {MAX_SEATS}")));
@@ -97,7 +97,7 @@ pub fn wish(body: &NewReservation) -> Result<Wish, Problem> {
             if best.category.as_ref().is_some_and(|c| c.is_empty() || c.chars().count() > 32) {
                 return Err(Problem::invalid("best.category", "must be 1 to 32 characters"));
             }
-            Ok(Wish::Best { count: best.count, kind: best.kind, category: best.category.clone() })
+            Ok(SeatSelection::Best { count: best.count, kind: best.kind, category: best.category.clone() })
         }
         (Some(_), Some(_)) => Err(Problem::invalid("best", "send either `seats` or `best`, not both")),
         (None, None) => Err(Problem::invalid("seats", "send either `seats` or `best`")),

@@ -12,7 +12,7 @@ use axum::extract::State;
 use common::http::{Json, Path};
 use common::problem::ProblemDetails;
 use common::{CinemaId, HallId, Problem, ShowId};
-use engine::host::HostError;
+use engine::host::LeaderError;
 use futures::StreamExt;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -119,7 +119,7 @@ impl Corrector {
         let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
         match self.app.engine.leaders.execute(show, request).await {
             // Another region owns the show, and corrects it.
-            Ok(_) | Err(HostError::NotOwner { .. }) => {}
+            Ok(_) | Err(LeaderError::NotOwner { .. }) => {}
             Err(error) => tracing::warn!(%show, %error, "cannot correct a show now, will retry"),
         }
     }

@@ -76,23 +76,23 @@ async fn the_fast_path_and_the_router_return_the_same_seat_map() {
     assert!(ready("", &[]).await.is_none(), "the map has not been rendered yet");
     for query in ["", "?format=full", "?format=compact", "?format=layout"] {
         for coding in ["identity", "gzip"] {
-            let asked = [("accept-encoding", coding)];
+            let sent = [("accept-encoding", coding)];
             // The fast path does not handle this form of the query, so the request passes through the layers, which
             // render the map.
             let separator = if query.is_empty() { "?" } else { "&" };
-            let layers = get(whole, &format!("{path}{query}{separator}"), &asked).await;
+            let layers = get(whole, &format!("{path}{query}{separator}"), &sent).await;
             assert_eq!(layers.status, StatusCode::OK);
-            let past = ready(query, &asked).await.unwrap();
+            let past = ready(query, &sent).await.unwrap();
             assert_eq!(seen(&past), seen(&layers), "{query} {coding}");
             assert_eq!(
                 (&past.headers["x-region"], past.headers.contains_key("x-as-of")),
                 (&"eu".parse().unwrap(), true)
             );
             let tag = past.headers["etag"].to_str().unwrap();
-            let asked = [("accept-encoding", coding), ("if-none-match", tag)];
-            let layers = get(whole, &format!("{path}{query}{separator}"), &asked).await;
+            let sent = [("accept-encoding", coding), ("if-none-match", tag)];
+            let layers = get(whole, &format!("{path}{query}{separator}"), &sent).await;
             assert_eq!(layers.status, StatusCode::NOT_MODIFIED);
-            assert_eq!(seen(&ready(query, &asked).await.unwrap()), seen(&layers), "{query} {coding}");
+            assert_eq!(seen(&ready(query, &sent).await.unwrap()), seen(&layers), "{query} {coding}");
         }
     }
 
@@ -135,15 +135,15 @@ async fn one_of_many_concurrent_hall_bookings_succeeds_and_the_others_get_the_re
     let region = app.region().clone();
     for round in 0..20 {
         let (hall, at) = (HallId::new(&region), Timestamp::now() + SignedDuration::from_hours(round));
-        let mut asked = JoinSet::new();
+        let mut sent = JoinSet::new();
         for minute in 0..8 {
             let (app, show) = (app.clone(), ShowId::new(&region));
             let starts = at + SignedDuration::from_mins(minute);
-            asked.spawn(async move {
+            sent.spawn(async move {
                 booking::book(&app, show, hall, starts, starts + SignedDuration::from_hours(2)).await
             });
         }
-        let answers = asked.join_all().await;
+        let answers = sent.join_all().await;
         assert_eq!(answers.iter().filter(|answer| answer.is_ok()).count(), 1, "{answers:?}");
         let refused = answers.iter().filter_map(|answer| answer.as_ref().err());
         assert!(refused.clone().all(|problem| problem.code == "hall-busy"), "{answers:?}");

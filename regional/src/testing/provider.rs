@@ -8,7 +8,7 @@ use jiff::Timestamp;
 use show::refund_steps::Refunded;
 use show::steps::{Charge, ChargeStatus, ProviderError};
 
-use crate::payments::{Changes, ListedCharge, Means, Provider, Target};
+use crate::payments::{Changes, ChargeOptions, ListedCharge, Provider, Target};
 
 /// The provider declines this token, and leaves charges with [`WAITING`] pending. It accepts every other.
 pub const DECLINED: &str = "tok_declined";
@@ -103,9 +103,9 @@ impl Provider for FakeProvider {
         &self,
         Target { id, .. }: Target<'_>,
         amount: Money,
-        means: Means<'_>,
+        options: ChargeOptions<'_>,
     ) -> Result<Charge, ProviderError> {
-        let status = match means.token {
+        let status = match options.token {
             DECLINED => ChargeStatus::Declined,
             WAITING => ChargeStatus::Pending,
             _ => ChargeStatus::Succeeded,

@@ -74,8 +74,8 @@ fn sane(part: &str, line: &Value) {
     let percentiles = ["p50_ms", "p90_ms", "p99_ms", "max_ms"].map(number);
     assert!(percentiles.is_sorted(), "{part}: {line}");
     // The limit is a rate without requests, so it has no latencies.
-    let asked = !line["design"].as_str().unwrap().starts_with("limit");
-    assert_eq!(percentiles[0] > 0.0, asked, "{part}: {line}");
+    let has_latencies = !line["design"].as_str().unwrap().starts_with("limit");
+    assert_eq!(percentiles[0] > 0.0, has_latencies, "{part}: {line}");
     assert_eq!(line["failed"], 0, "{part}: {line}");
 }
 

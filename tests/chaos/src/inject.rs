@@ -217,8 +217,8 @@ impl Injector {
 
     async fn registry_leader(&self) -> anyhow::Result<Region> {
         for gateway in self.platform.run().gateways.values() {
-            let asked = self.operator.get(&self.http, &format!("{gateway}/v1/cluster")).await;
-            let Some(answer) = asked else { continue };
+            let response = self.operator.get(&self.http, &format!("{gateway}/v1/cluster")).await;
+            let Some(answer) = response else { continue };
             let leader = answer["registry"]["leader"].as_str();
             if let Some(leader) = leader.and_then(|leader| REGIONS.iter().position(|r| *r == leader)) {
                 return Ok(leader);

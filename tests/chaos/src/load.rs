@@ -64,7 +64,7 @@ struct PendingCommand {
     body: Value,
     key: String,
     reservation: Option<Held>,
-    asked_at: Duration,
+    attempted_at: Duration,
 }
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
@@ -145,8 +145,8 @@ impl Load {
             self.left_out.fetch_add(1, Ordering::Relaxed);
             return;
         }
-        let wish = self.command_to_retry().unwrap_or_else(|| self.new_command());
-        self.spawn(wish, None);
+        let command = self.command_to_retry().unwrap_or_else(|| self.new_command());
+        self.spawn(command, None);
     }
 
     /// Begins a reservation for this show through this gateway, in addition to the random commands.
@@ -160,16 +160,16 @@ impl Load {
             body: seats(&mut rng),
             key: format!("probe-{}", self.next.fetch_add(1, Ordering::Relaxed)),
             reservation: None,
-            asked_at: Duration::ZERO,
+            attempted_at: Duration::ZERO,
         };
         self.spawn(command, Some(gateway));
     }
 
-    fn spawn(self: &Arc<Self>, wish: PendingCommand, gateway: Option<usize>) {
+    fn spawn(self: &Arc<Self>, command: PendingCommand, gateway: Option<usize>) {
         self.under_way.fetch_add(1, Ordering::Relaxed);
         let load = self.clone();
         tokio::spawn(async move {
-            load.ask(wish, gateway).await;
+            load.send_request(command, gateway).await;
             load.under_way.fetch_sub(1, Ordering::Relaxed);
         });
     }
@@ -177,7 +177,8 @@ impl Load {
     /// A command whose outcome has been unknown for long enough to repeat it.
     fn command_to_retry(&self) -> Option<PendingCommand> {
         let mut unknown = lock(&self.unknown);
-        let ripe = unknown.iter().position(|wish| wish.asked_at + AGAIN_AFTER <= self.record.now())?;
+        let ripe =
+            unknown.iter().position(|command| command.attempted_at + AGAIN_AFTER <= self.record.now())?;
         Some(unknown.swap_remove(ripe))
     }
 
@@ -217,7 +218,7 @@ impl Load {
                 }
             }
         };
-        PendingCommand { kind, show, customer, path, body, key, reservation, asked_at: Duration::ZERO }
+        PendingCommand { kind, show, customer, path, body, key, reservation, attempted_at: Duration::ZERO }
     }
 
     /// Takes a reservation that no other command is using.
@@ -231,57 +232,57 @@ impl Load {
         Some(held.swap_remove(no))
     }
 
-    async fn ask(&self, mut wish: PendingCommand, gateway: Option<usize>) {
+    async fn send_request(&self, mut command: PendingCommand, gateway: Option<usize>) {
         let gateways = self.stage.gateways.len();
         // Most commands go to the gateway of the customer's region, repeated ones to any gateway.
-        let repeat = wish.asked_at != Duration::ZERO;
+        let repeat = command.attempted_at != Duration::ZERO;
         let gateway = gateway.unwrap_or_else(|| {
             let mut rng = lock(&self.rng);
             if repeat || rng.random_range(0..5) == 0 {
                 rng.random_range(0..gateways)
             } else {
-                wish.customer % gateways
+                command.customer % gateways
             }
         });
-        let url = format!("{}{}", self.stage.gateways[gateway], wish.path);
-        let token = self.tokens.read().map(|tokens| tokens[wish.customer].clone()).unwrap_or_default();
-        let request = match wish.kind {
+        let url = format!("{}{}", self.stage.gateways[gateway], command.path);
+        let token = self.tokens.read().map(|tokens| tokens[command.customer].clone()).unwrap_or_default();
+        let request = match command.kind {
             Kind::ReadSeats => self.http.get(url).bearer_auth(token),
             _ => {
-                let key = wish.key.as_str();
-                self.http.post(url).bearer_auth(token).header("idempotency-key", key).json(&wish.body)
+                let key = command.key.as_str();
+                self.http.post(url).bearer_auth(token).header("idempotency-key", key).json(&command.body)
             }
         };
         let start = self.record.now();
-        let outcome = outcome(wish.kind, request.send().await).await;
+        let outcome = outcome(command.kind, request.send().await).await;
         let end = self.record.now();
-        let keyed = wish.kind != Kind::ReadSeats;
+        let keyed = command.kind != Kind::ReadSeats;
         let attempt = Attempt {
-            client: u32::try_from(wish.customer).unwrap_or(u32::MAX),
-            show: wish.show,
-            key: keyed.then(|| digest(&self.stage.customers[wish.customer].id, &wish.key)),
-            kind: wish.kind,
+            client: u32::try_from(command.customer).unwrap_or(u32::MAX),
+            show: command.show,
+            key: keyed.then(|| digest(&self.stage.customers[command.customer].id, &command.key)),
+            kind: command.kind,
             gateway,
             start,
             end,
             outcome: outcome.clone(),
         };
         self.record.add(attempt);
-        wish.asked_at = end;
-        self.settle(wish, &outcome);
+        command.attempted_at = end;
+        self.settle(command, &outcome);
     }
 
-    fn settle(&self, wish: PendingCommand, outcome: &Outcome) {
-        let PendingCommand { kind, show, customer, .. } = wish;
+    fn settle(&self, command: PendingCommand, outcome: &Outcome) {
+        let PendingCommand { kind, show, customer, .. } = command;
         match (kind, outcome) {
             (Kind::ReadSeats, _) => {}
-            (_, Outcome::Unknown { .. }) => lock(&self.unknown).push(wish),
+            (_, Outcome::Unknown { .. }) => lock(&self.unknown).push(command),
             (Kind::Reserve, Outcome::Ok { id, .. }) => {
                 lock(&self.held).push(Held { show, id: id.clone(), customer, paid: false });
             }
             (Kind::Pay, Outcome::Ok { status, .. }) => {
                 let paid = status == "completed";
-                lock(&self.held).extend(wish.reservation.map(|held| Held { paid, ..held }));
+                lock(&self.held).extend(command.reservation.map(|held| Held { paid, ..held }));
             }
             (Kind::Reserve | Kind::Pay | Kind::Cancel, _) => {}
         }
@@ -299,7 +300,7 @@ impl Load {
             if open.is_empty() || Instant::now() >= deadline {
                 return open.len();
             }
-            futures::future::join_all(open.into_iter().map(|wish| self.ask(wish, None))).await;
+            futures::future::join_all(open.into_iter().map(|command| self.send_request(command, None))).await;
             tokio::time::sleep(Duration::from_millis(300)).await;
         }
     }

@@ -66,11 +66,11 @@ async fn within(
     places: Places,
 ) -> anyhow::Result<bool> {
     let stop = CancellationToken::new();
-    let asked = stop.clone();
+    let on_signal = stop.clone();
     tokio::spawn(async move {
         common::http::stop_signal().await;
         print_progress("stopping …");
-        asked.cancel();
+        on_signal.cancel();
         common::http::stop_signal().await;
         // A second signal exits immediately. The kernel removes what is left.
         std::process::exit(130);

@@ -42,14 +42,14 @@ pub struct Operator {
 
 impl Operator {
     pub async fn get(&self, http: &reqwest::Client, url: &str) -> Option<Value> {
-        let ask = async || {
+        let send_request = async || {
             let token = self.token().clone();
             http.get(url).bearer_auth(token).send().await.ok()
         };
-        let mut answer = ask().await?;
+        let mut answer = send_request().await?;
         if answer.status() == StatusCode::UNAUTHORIZED {
             self.sign_in().await;
-            answer = ask().await?;
+            answer = send_request().await?;
         }
         answer.json().await.ok()
     }
@@ -106,13 +106,13 @@ impl Setup {
 
     /// The names of the regions that own the shows now, as the region `place` reports them.
     pub async fn owners(&self, http: &reqwest::Client, place: usize) -> BTreeMap<ShowId, String> {
-        let ask = |show: ShowId| async move {
+        let send_request = |show: ShowId| async move {
             let url = format!("{}/v1/shows/{show}/ownership", self.gateways[place]);
             let answer = self.operator.get(http, &url).await?;
             Some((show, answer["owner"].as_str()?.to_owned()))
         };
         stream::iter(self.shows.iter().copied())
-            .map(ask)
+            .map(send_request)
             .buffer_unordered(8)
             .filter_map(async |o| o)
             .collect()

@@ -166,12 +166,12 @@ impl Checker<'_> {
         let mut at: BTreeMap<String, (u64, usize)> = BTreeMap::new();
         let history = self.history;
         let of_show = history.operations.iter().filter(|operation| operation.show == show);
-        let asked: BTreeSet<&str> = of_show.filter_map(|operation| operation.key.as_deref()).collect();
+        let requested: BTreeSet<&str> = of_show.filter_map(|operation| operation.key.as_deref()).collect();
         for entry in committed {
             for (index, group) in entry.groups.iter().enumerate() {
                 let Some(key) = &group.key else { continue };
                 let key = hex(&key.id);
-                if !asked.contains(key.as_str()) {
+                if !requested.contains(key.as_str()) {
                     self.wrong("S7", show, format!("entry {}: no client sent {key}", entry.seq));
                 }
                 if let Some(before) = at.insert(key.clone(), (entry.seq, index)) {

@@ -44,7 +44,7 @@ async function decide(
 ): Promise<Verdict> {
   const nonce = crypto.randomUUID();
   const at = new Date(now()).toISOString();
-  const answer = await askServer(list.id, nonce, ticket, token);
+  const answer = await checkOnServer(list.id, nonce, ticket, token);
   const verdict = answer ?? alone;
   if (verdict.admitted && ticket) {
     // The server may have admitted the ticket although its answer was late; the nonce makes the upload a repeat.
@@ -56,7 +56,7 @@ async function decide(
 }
 
 /** The server's verdict; undefined if it gave none in time. */
-async function askServer(
+async function checkOnServer(
   id: string,
   nonce: string,
   ticket: Pick<KnownTicket, 'id' | 'seat' | 'category'> | undefined,

@@ -26,8 +26,8 @@ const Tab = ({ to, name }: { to: string; name: string }) => (
   </a>
 );
 
-function Age({ live: { askedAt, problem } }: { live: Live<unknown> }) {
-  const age = duration(useNow() - askedAt);
+function Age({ live: { requestedAt, problem } }: { live: Live<unknown> }) {
+  const age = duration(useNow() - requestedAt);
   const helper = useStore(standIn);
   if (!problem) {
     return (
@@ -40,7 +40,8 @@ function Age({ live: { askedAt, problem } }: { live: Live<unknown> }) {
   const isRejected = problem.status >= 400 && problem.status < 500;
   return (
     <p class="age bad">
-      <span role="alert">{isRejected ? problemText(problem) : text.noAnswer}</span> {askedAt > 0 && text.dataAge(age)}
+      <span role="alert">{isRejected ? problemText(problem) : text.noAnswer}</span>{' '}
+      {requestedAt > 0 && text.dataAge(age)}
       {!isRejected && <OtherGateways />}
     </p>
   );

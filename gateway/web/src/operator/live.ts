@@ -9,7 +9,7 @@ export interface Live<T> {
   /** The last answer. It remains after a failure. */
   data: T | undefined;
   /** `performance.now()` when `data` were requested. */
-  askedAt: number;
+  requestedAt: number;
   /** Why the latest request failed. */
   problem: Problem | undefined;
   paused: boolean;
@@ -19,8 +19,8 @@ export interface Live<T> {
 
 export function useLive<T>(load: () => Promise<T>, everyMs: number, inputs: unknown[] = []): Live<T> {
   const { data, problem, reload } = useLoad(async () => {
-    const askedAt = performance.now();
-    return { answer: await load(), askedAt };
+    const requestedAt = performance.now();
+    return { answer: await load(), requestedAt };
   }, inputs);
   const [paused, setPaused] = useState(false);
   useEffect(() => {
@@ -43,5 +43,5 @@ export function useLive<T>(load: () => Promise<T>, everyMs: number, inputs: unkn
     if (paused) void reload();
     setPaused(!paused);
   };
-  return { data: data?.answer, askedAt: data?.askedAt ?? 0, problem, paused, togglePause, reload };
+  return { data: data?.answer, requestedAt: data?.requestedAt ?? 0, problem, paused, togglePause, reload };
 }

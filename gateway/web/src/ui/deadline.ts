@@ -5,9 +5,9 @@ export interface Deadline {
   secondsLeft(): number;
 }
 
-/** `askedAt` is `performance.now()` at the time of the request, so the response's travel time is deducted. */
-export function deadline(seconds: number, askedAt: number): Deadline {
-  return { secondsLeft: () => Math.max(0, Math.ceil(seconds - (performance.now() - askedAt) / 1000)) };
+/** `requestedAt` is `performance.now()` at the time of the request, so the response's travel time is deducted. */
+export function deadline(seconds: number, requestedAt: number): Deadline {
+  return { secondsLeft: () => Math.max(0, Math.ceil(seconds - (performance.now() - requestedAt) / 1000)) };
 }
 
 export const minutesAndSeconds = (seconds: number) =>

@@ -15,14 +15,14 @@ use tokio::sync::{mpsc, watch};
 use tokio::time::{Instant, timeout_at};
 use tokio_util::task::AbortOnDropHandle;
 
-use super::{HostError, Message, ShowHandle, ShowLeaders, lead};
+use super::{LeaderError, Message, ShowHandle, ShowLeaders, lead};
 use crate::seat_map::LiveSeatMap;
 
 /// How long a caller waits for a leader: a little longer than an attempt that fails on a fast platform. On a slow one the
 /// attempt may continue for later callers.
 const WAIT: Duration = Duration::from_secs(5);
 
-type Outcome = Option<Result<ShowHandle, HostError>>;
+type Outcome = Option<Result<ShowHandle, LeaderError>>;
 
 #[derive(Default)]
 pub(super) struct ActiveShows(Mutex<HashMap<ShowId, Slot>>);
@@ -95,7 +95,7 @@ impl ShowLeaders {
         &self,
         show: ShowId,
         first: Option<CommandRecord>,
-    ) -> Result<ShowHandle, HostError> {
+    ) -> Result<ShowHandle, LeaderError> {
         let deadline = Instant::now() + WAIT;
         loop {
             let (mut outcome, is_own) = {
@@ -111,13 +111,13 @@ impl ShowLeaders {
                 }
             };
             let outcome = match timeout_at(deadline, outcome.wait_for(Option::is_some)).await {
-                Ok(Ok(outcome)) => outcome.clone().unwrap_or(Err(HostError::Stopped)),
+                Ok(Ok(outcome)) => outcome.clone().unwrap_or(Err(LeaderError::Stopped)),
                 // Cancelled: this process has stopped leading shows under its session.
-                Ok(Err(_)) => Err(HostError::Stopped),
-                Err(_) => return Err(HostError::Unavailable("the show has no leader yet".into())),
+                Ok(Err(_)) => Err(LeaderError::Stopped),
+                Err(_) => return Err(LeaderError::Unavailable("the show has no leader yet".into())),
             };
             // An attempt that another caller began does not know the group that creates the show.
-            if !is_own && first.is_some() && matches!(outcome, Err(HostError::NoShow)) {
+            if !is_own && first.is_some() && matches!(outcome, Err(LeaderError::NoShow)) {
                 continue;
             }
             return outcome;
@@ -139,14 +139,14 @@ impl ShowLeaders {
     fn end_attempt(
         &self,
         show: ShowId,
-        led: Result<lead::Ready, HostError>,
+        led: Result<lead::Ready, LeaderError>,
         sender: &watch::Sender<Outcome>,
-    ) -> Result<ShowHandle, HostError> {
+    ) -> Result<ShowHandle, LeaderError> {
         let mut slots = self.0.active.slots();
         let is_present = matches!(slots.get(&show), Some(Slot::Starting { outcome, .. })
             if outcome.same_channel(&sender.subscribe()));
         if !is_present {
-            return Err(HostError::Stopped);
+            return Err(LeaderError::Stopped);
         }
         let ended = match led {
             Ok(ready) => {

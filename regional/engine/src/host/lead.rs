@@ -16,10 +16,10 @@ use tokio::time::{Instant, sleep, timeout, timeout_at};
 use super::leadership::{End, Leadership, LeadershipEvent};
 use super::pending_state::PendingState;
 use super::refusal_cache::RefusalCache;
-use super::{HostError, MAILBOX, ShowHandle, ShowLeaders, task};
+use super::{LeaderError, MAILBOX, ShowHandle, ShowLeaders, task};
 use crate::journal::JournalError;
 use crate::metrics::LeadReason;
-use crate::replicas::{Mark, Payload, Regional};
+use crate::replica_store::{Mark, Payload, Regional};
 use crate::seat_map::LiveSeatMap;
 
 /// The shortest and the longest time limit for obtaining the leadership. It grows after attempts that timed out: a slow
@@ -34,7 +34,7 @@ const LONGEST_REPEAT: Duration = Duration::from_secs(1);
 const PAUSE: Duration = Duration::from_millis(10);
 const LONGEST_PAUSE: Duration = Duration::from_millis(160);
 /// The timeout for reading the registry's record after a store has reported a later epoch.
-const ASK_REGISTRY: Duration = Duration::from_secs(1);
+const REGISTRY_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Why an attempt to lead failed.
 enum AttemptError {
@@ -42,11 +42,11 @@ enum AttemptError {
     Try(Why),
     /// Not enough regions responded before the deadline.
     TimedOut(&'static str),
-    For(HostError),
+    For(LeaderError),
 }
 
-impl From<HostError> for AttemptError {
-    fn from(error: HostError) -> Self {
+impl From<LeaderError> for AttemptError {
+    fn from(error: LeaderError) -> Self {
         Self::For(error)
     }
 }
@@ -57,7 +57,7 @@ impl From<End> for AttemptError {
             End::Stopped(why) => Self::Try(why),
             // Another process took the leadership between the promise and the first entry.
             End::HeadMoved => Self::Try(Why::OwnStore),
-            End::Failed(why) | End::NoStore(why) => Self::For(HostError::Unavailable(why)),
+            End::Failed(why) | End::NoStore(why) => Self::For(LeaderError::Unavailable(why)),
         }
     }
 }
@@ -67,7 +67,7 @@ pub(super) async fn lead(
     leaders: &ShowLeaders,
     show: ShowId,
     first: Option<CommandRecord>,
-) -> Result<Ready, HostError> {
+) -> Result<Ready, LeaderError> {
     let (begun, limit) = (Instant::now(), leaders.0.patience.current());
     let deadline = begun + limit;
     let mut pause = PAUSE;
@@ -75,10 +75,10 @@ pub(super) async fn lead(
         let record = owner(leaders, show).await?;
         let deps = &leaders.0.deps;
         if record.owner != deps.region {
-            return Err(HostError::NotOwner { owner: record.owner, epoch: record.epoch });
+            return Err(LeaderError::NotOwner { owner: record.owner, epoch: record.epoch });
         }
         let Some(session) = deps.session.no() else {
-            return Err(HostError::Unavailable("the registry knows no session of this process".into()));
+            return Err(LeaderError::Unavailable("the registry knows no session of this process".into()));
         };
         let ballot = Ballot { epoch: record.epoch, session, attempt: deps.attempts.next() };
         let epoch = record.epoch;
@@ -89,13 +89,13 @@ pub(super) async fn lead(
             }
             Err(AttemptError::TimedOut(why)) => {
                 leaders.0.patience.record_timeout(limit);
-                return Err(HostError::Unavailable(why.into()));
+                return Err(LeaderError::Unavailable(why.into()));
             }
             Err(AttemptError::For(error)) => return Err(error),
             Err(AttemptError::Try(why)) => prepare_next_attempt(leaders, show, epoch, &why).await?,
         }
         if Instant::now() >= deadline {
-            return Err(HostError::Unavailable("the show's leader is changing".into()));
+            return Err(LeaderError::Unavailable("the show's leader is changing".into()));
         }
         // Random pauses keep two processes from interrupting each other's attempts repeatedly.
         sleep(rand::random_range(Duration::ZERO..pause)).await;
@@ -109,13 +109,13 @@ async fn prepare_next_attempt(
     show: ShowId,
     epoch: u64,
     why: &Why,
-) -> Result<(), HostError> {
+) -> Result<(), LeaderError> {
     let deps = &leaders.0.deps;
     match why {
-        Why::Refused { promised: Ballot::ARCHIVED } => Err(HostError::Archived),
+        Why::Refused { promised: Ballot::ARCHIVED } => Err(LeaderError::Archived),
         Why::Refused { promised } if promised.epoch > epoch => {
             // The registry knows the later epoch; its update may not have arrived yet.
-            if let Ok(Ok(Some(record))) = timeout(ASK_REGISTRY, deps.registry.get_show(show)).await {
+            if let Ok(Ok(Some(record))) = timeout(REGISTRY_TIMEOUT, deps.registry.get_show(show)).await {
                 deps.view.note(record);
             }
             Ok(())
@@ -127,7 +127,7 @@ async fn prepare_next_attempt(
             Ok(())
         }
         Why::Contradiction => {
-            Err(HostError::Broken(format!("{show}: replicas' journals contradict each other")))
+            Err(LeaderError::Broken(format!("{show}: replicas' journals contradict each other")))
         }
         Why::OwnStore | Why::LogMoved | Why::Registry => Ok(()),
     }
@@ -146,7 +146,7 @@ async fn try_once(
     let sole = term.replicas.len() == 1 && term.prior.is_empty();
     if sole && first.is_none() && deps.journal.head(show).await.map_err(journal_error)?.is_none() {
         // No other region could hold the show, and a request for a promise would create an empty journal.
-        return Err(HostError::NoShow.into());
+        return Err(LeaderError::NoShow.into());
     }
     let mut leadership = Leadership::start(leaders, show, term);
     let last = chosen(&mut leadership, deadline).await?;
@@ -166,11 +166,11 @@ async fn try_once(
         // A journal without its first event was created and never written, so only the show's creation may
         // continue it. The creation was requested before this leadership began, but a journal's times never
         // decrease.
-        let first = first.ok_or(HostError::NoShow)?;
+        let first = first.ok_or(LeaderError::NoShow)?;
         groups.push(CommandRecord { at: first.at.max(at), ..first });
     }
-    let state = Show::fold(before, last.seq + 1, &groups).map_err(HostError::Broken)?;
-    let state = state.ok_or_else(|| HostError::Broken(format!("{show}: nothing to lead")))?;
+    let state = Show::fold(before, last.seq + 1, &groups).map_err(LeaderError::Broken)?;
+    let state = state.ok_or_else(|| LeaderError::Broken(format!("{show}: nothing to lead")))?;
     let events = leadership.begin(Payload::new(show, at, &groups));
     committed(&mut leadership, events, state.seq, deadline).await?;
     deps.metrics.record_led(led);
@@ -304,7 +304,7 @@ impl Ready {
 }
 
 /// The registry's record of a show: from the local copy, otherwise requested from the registry.
-async fn owner(leaders: &ShowLeaders, show: ShowId) -> Result<ShowRecord, HostError> {
+async fn owner(leaders: &ShowLeaders, show: ShowId) -> Result<ShowRecord, LeaderError> {
     let deps = &leaders.0.deps;
     if let Some(record) = deps.view.show(show) {
         return Ok(record);
@@ -314,16 +314,16 @@ async fn owner(leaders: &ShowLeaders, show: ShowId) -> Result<ShowRecord, HostEr
             deps.view.note(record.clone());
             Ok(record)
         }
-        Ok(None) => Err(HostError::NoShow),
-        Err(error) => Err(HostError::Unavailable(error.to_string())),
+        Ok(None) => Err(LeaderError::NoShow),
+        Err(error) => Err(LeaderError::Unavailable(error.to_string())),
     }
 }
 
-pub(super) fn journal_error(error: JournalError) -> HostError {
+pub(super) fn journal_error(error: JournalError) -> LeaderError {
     match error {
-        JournalError::Unknown => HostError::NoShow,
-        JournalError::Archived => HostError::Archived,
-        JournalError::Store(_) => HostError::Unavailable(error.to_string()),
-        JournalError::Corrupt { .. } => HostError::Broken(error.to_string()),
+        JournalError::Unknown => LeaderError::NoShow,
+        JournalError::Archived => LeaderError::Archived,
+        JournalError::Store(_) => LeaderError::Unavailable(error.to_string()),
+        JournalError::Corrupt { .. } => LeaderError::Broken(error.to_string()),
     }
 }

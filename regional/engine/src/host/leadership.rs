@@ -22,8 +22,8 @@ use super::backoff::{Backoff, Replicated};
 use crate::clock::boot_ms;
 use crate::journal::Appended;
 use crate::read_lease::ReadLease;
-use crate::replicas::peers::{PeerEvent, Route};
-use crate::replicas::{Answer, Mark, Payload, Regional, Reply, Request};
+use crate::replica_store::peers::{PeerEvent, Route};
+use crate::replica_store::{Answer, Mark, Payload, Regional, Reply, Request};
 
 /// How much of its journal a show keeps in memory for followers that are behind. Older entries are read from
 /// the local store: a region that is away for hours is behind in every show.
@@ -37,7 +37,7 @@ const OWN_PAUSE: Duration = Duration::from_millis(200);
 /// The pause before requests that are to prove the leadership are repeated.
 const REPEAT_MS: u64 = 500;
 /// The maximum number of concurrent requests to the local store, in addition to entries.
-const OWN_ASKED: usize = 4;
+const MAX_LOCAL_REQUESTS: usize = 4;
 
 /// Events for the show's task.
 pub(super) enum LeadershipEvent {
@@ -75,12 +75,12 @@ pub(super) struct Leadership {
     inbox: mpsc::Receiver<PeerEvent>,
     writes: VecDeque<Write>,
     /// Requests to the local store without an answer yet.
-    asked_own: usize,
+    local_requests: usize,
     /// Since when it is unknown whether the local store holds the entries that were sent to it.
     unsettled: Option<Instant>,
     lease: Arc<ReadLease>,
     /// When requests were last sent to all regions only to prove the leadership.
-    asked_all: u64,
+    probed_at: u64,
     backoff: Backoff,
 }
 
@@ -97,10 +97,10 @@ impl Leadership {
             route,
             inbox,
             writes: VecDeque::new(),
-            asked_own: 0,
+            local_requests: 0,
             unsettled: None,
             lease: Arc::default(),
-            asked_all: 0,
+            probed_at: 0,
             backoff: Backoff::default(),
         };
         // The local store has not answered yet, so there is no event.
@@ -177,7 +177,7 @@ impl Leadership {
     pub fn check_local_promise(&mut self) -> Vec<LeadershipEvent> {
         self.leader.clock(boot_ms());
         let own = self.term().own.clone();
-        let effects = self.leader.nudge(&own);
+        let effects = self.leader.resend(&own);
         self.execute_effects(effects)
     }
 
@@ -213,12 +213,12 @@ impl Leadership {
         let Some(wanted) = self.lease.wanted() else { return Vec::new() };
         let now = boot_ms();
         let is_under_way = self.leader.committed() < self.leader.last_seq();
-        let is_asked = wanted < self.asked_all && now < self.asked_all + REPEAT_MS;
-        if is_asked || is_under_way || !self.leader.is_leading() {
+        let is_probing = wanted < self.probed_at && now < self.probed_at + REPEAT_MS;
+        if is_probing || is_under_way || !self.leader.is_leading() {
             return Vec::new();
         }
         // A proof that is requested in the next millisecond or later needs a round of its own.
-        self.asked_all = now + 1;
+        self.probed_at = now + 1;
         self.repeat_requests()
     }
 
@@ -241,7 +241,7 @@ impl Leadership {
         let effects = match event {
             PeerEvent::Answer { from, reply } => {
                 if from == self.term().own {
-                    self.asked_own -= 1;
+                    self.local_requests -= 1;
                     return self.handle_local_reply(*reply);
                 }
                 let effects = self.leader.answered(&from, *reply);
@@ -249,12 +249,12 @@ impl Leadership {
                 effects
             }
             PeerEvent::OwnSilent(why) => {
-                self.asked_own -= 1;
+                self.local_requests -= 1;
                 return self.handle_local_failure(why);
             }
-            PeerEvent::News { epoch, has_prior } => self.leader.heard(epoch, has_prior),
+            PeerEvent::News { epoch, has_prior } => self.leader.registry_changed(epoch, has_prior),
             PeerEvent::SessionGone => self.leader.stop(Why::Registry),
-            PeerEvent::Reachable(region) => self.leader.nudge(&region),
+            PeerEvent::Reachable(region) => self.leader.resend(&region),
         };
         self.execute_effects(effects)
     }
@@ -290,7 +290,7 @@ impl Leadership {
 
     /// Sends the local store again the entries that it may lack, once no other request to it is under way.
     fn repeat_unsettled_writes(&mut self) -> Vec<LeadershipEvent> {
-        if self.unsettled.is_none() || !self.writes.is_empty() || self.asked_own > 0 {
+        if self.unsettled.is_none() || !self.writes.is_empty() || self.local_requests > 0 {
             return Vec::new();
         }
         let effects = self.leader.own_unknown();
@@ -353,12 +353,12 @@ impl Leadership {
             // The writes under way will bring the same answer.
             Request::Append(_) if !self.writes.is_empty() => {}
             // The local store always answers the first one, or the attempt ends.
-            Request::Prepare { .. } if self.asked_own > 0 => {}
+            Request::Prepare { .. } if self.local_requests > 0 => {}
             request => self.request_from_local_store(request),
         }
     }
 
-    fn extend(&mut self, append: crate::replicas::Append) {
+    fn extend(&mut self, append: crate::replica_store::Append) {
         let (prev, committed, sent) = (append.prev, append.committed, append.sent);
         // A leader extends its own store by one entry at a time.
         for entry in append.entries {
@@ -369,10 +369,10 @@ impl Leadership {
     }
 
     fn request_from_local_store(&mut self, request: Request) {
-        if self.asked_own >= OWN_ASKED {
+        if self.local_requests >= MAX_LOCAL_REQUESTS {
             return;
         }
-        self.asked_own += 1;
+        self.local_requests += 1;
         let (store, show) = (self.leaders.0.deps.store.clone(), self.show);
         let (inbox, own) = (self.route.inbox(), self.term().own.clone());
         tokio::spawn(async move {

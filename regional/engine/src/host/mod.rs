@@ -40,8 +40,8 @@ use crate::headers::mark;
 use crate::journal::{Attempts, Journal, Writer};
 use crate::metrics::Metrics;
 use crate::read_lease::{ReadLease, Unproven};
-use crate::replicas::ReplicaStore;
-use crate::replicas::peers::Peers;
+use crate::replica_store::ReplicaStore;
+use crate::replica_store::peers::Peers;
 use crate::seat_map::LiveSeatMap;
 use crate::session::Session;
 
@@ -113,13 +113,13 @@ pub struct ShowHandle {
 
 struct Message {
     request: Arc<CommandRequest>,
-    answer: oneshot::Sender<Result<CommandResult, HostError>>,
+    answer: oneshot::Sender<Result<CommandResult, LeaderError>>,
 }
 
 impl Message {
     /// Rejects the command. It was not decided, so it had no effect.
     fn stopped(self) {
-        let _ = self.answer.send(Err(HostError::Stopped));
+        let _ = self.answer.send(Err(LeaderError::Stopped));
     }
 }
 
@@ -135,7 +135,7 @@ pub enum CommandResult {
 }
 
 #[derive(Clone, Debug, thiserror::Error)]
-pub enum HostError {
+pub enum LeaderError {
     #[error("{owner} owns the show in epoch {epoch}")]
     NotOwner { owner: RegionName, epoch: u64 },
     #[error("there is no such show")]
@@ -156,7 +156,7 @@ pub enum HostError {
     Stopped,
 }
 
-impl From<Unproven> for HostError {
+impl From<Unproven> for LeaderError {
     fn from(why: Unproven) -> Self {
         match why {
             Unproven::Stopped => Self::Stopped,
@@ -165,26 +165,26 @@ impl From<Unproven> for HostError {
     }
 }
 
-impl From<HostError> for Problem {
-    fn from(error: HostError) -> Self {
+impl From<LeaderError> for Problem {
+    fn from(error: LeaderError) -> Self {
         match error {
-            HostError::NotOwner { owner, epoch } => Self::not_owner(&owner, epoch),
-            HostError::NoShow => Self::not_found("show"),
-            HostError::Archived => {
+            LeaderError::NotOwner { owner, epoch } => Self::not_owner(&owner, epoch),
+            LeaderError::NoShow => Self::not_found("show"),
+            LeaderError::Archived => {
                 Self::new(StatusCode::GONE, "show-archived", "the show is over and its records are archived")
             }
-            HostError::Busy => Self::unavailable("show-busy", "too many requests wait for this show", 1),
-            HostError::Unavailable(why) => {
+            LeaderError::Busy => Self::unavailable("show-busy", "too many requests wait for this show", 1),
+            LeaderError::Unavailable(why) => {
                 tracing::warn!(why, "show unavailable");
                 Self::unavailable("show-unavailable", "this show cannot be changed at the moment", 1)
             }
-            HostError::Stopped => Self::unavailable(
+            LeaderError::Stopped => Self::unavailable(
                 "show-unavailable",
                 "this show is moving to another region; repeat the request",
                 1,
             ),
-            HostError::OutcomeUnknown => Self::outcome_unknown(),
-            HostError::Broken(why) => Self::internal(why),
+            LeaderError::OutcomeUnknown => Self::outcome_unknown(),
+            LeaderError::Broken(why) => Self::internal(why),
         }
     }
 }
@@ -211,19 +211,19 @@ impl ShowLeaders {
     }
 
     /// The handle of a show. Obtains the leadership first if this process does not lead the show.
-    pub async fn get(&self, show: ShowId) -> Result<ShowHandle, HostError> {
+    pub async fn get(&self, show: ShowId) -> Result<ShowHandle, LeaderError> {
         let host = self.led(show, None).await?;
         host.is_requested.store(true, Ordering::Relaxed);
         Ok(host)
     }
 
     /// Leads a show that no request needs. It leaves memory soon after the other regions have caught up.
-    async fn lead_for_catch_up(&self, show: ShowId) -> Result<(), HostError> {
+    async fn lead_for_catch_up(&self, show: ShowId) -> Result<(), LeaderError> {
         let host = self.led(show, None).await?;
         let newest = self.0.deps.view.show(show).map_or(0, |record| record.epoch);
         if host.epoch < newest {
             // This leader has not learned yet that its epoch is over. The show must be led in the next one.
-            return Err(HostError::Unavailable("a later epoch has begun".into()));
+            return Err(LeaderError::Unavailable("a later epoch has begun".into()));
         }
         Ok(())
     }
@@ -234,7 +234,7 @@ impl ShowLeaders {
     }
 
     /// Creates a show, and waits until its first entry is committed. The registry must know the show already.
-    pub async fn create(&self, show: ShowId, group: CommandRecord) -> Result<ShowHandle, HostError> {
+    pub async fn create(&self, show: ShowId, group: CommandRecord) -> Result<ShowHandle, LeaderError> {
         let host = self.led(show, Some(group)).await?;
         host.is_requested.store(true, Ordering::Relaxed);
         Ok(host)
@@ -245,34 +245,34 @@ impl ShowLeaders {
         &self,
         show: ShowId,
         request: CommandRequest,
-    ) -> Result<(ShowHandle, CommandResult), HostError> {
+    ) -> Result<(ShowHandle, CommandResult), LeaderError> {
         let request = Arc::new(request);
         for _ in 0..3 {
             let host = self.get(show).await?;
             match host.send(request.clone()).await {
-                Err(HostError::Stopped) => {}
+                Err(LeaderError::Stopped) => {}
                 answer => return Ok((host, answer?)),
             }
         }
-        Err(HostError::Unavailable("the show's leader is changing".into()))
+        Err(LeaderError::Unavailable("the show's leader is changing".into()))
     }
 
     /// The result of an earlier command under the same key: group `index` of entry `seq`.
-    async fn replay_result(&self, show: ShowId, seq: u64, index: u32) -> Result<CommandResult, HostError> {
+    async fn replay_result(&self, show: ShowId, seq: u64, index: u32) -> Result<CommandResult, LeaderError> {
         self.wait_for_entry(show, seq).await?;
         let entry = self.0.deps.journal.entry(show, seq).await.map_err(lead::journal_error)?;
         let group = entry.groups.into_iter().nth(index as usize);
         let group =
-            group.ok_or_else(|| HostError::Broken(format!("{show}: no group {index} in entry {seq}")))?;
+            group.ok_or_else(|| LeaderError::Broken(format!("{show}: no group {index} in entry {seq}")))?;
         Ok(CommandResult::Done { group: Arc::new(group), repeated: true })
     }
 
     /// Waits until the local store has an entry. A majority of other regions may have committed it earlier.
-    async fn wait_for_entry(&self, show: ShowId, seq: u64) -> Result<(), HostError> {
+    async fn wait_for_entry(&self, show: ShowId, seq: u64) -> Result<(), LeaderError> {
         let deadline = tokio::time::Instant::now() + ANSWER_DEADLINE;
         while self.0.deps.journal.last(show).await.map_err(lead::journal_error)? < seq {
             if tokio::time::Instant::now() > deadline {
-                return Err(HostError::OutcomeUnknown);
+                return Err(LeaderError::OutcomeUnknown);
             }
             tokio::time::sleep(ARRIVAL).await;
         }
@@ -350,17 +350,17 @@ impl ShowLeaders {
 }
 
 impl ShowHandle {
-    async fn send(&self, request: Arc<CommandRequest>) -> Result<CommandResult, HostError> {
+    async fn send(&self, request: Arc<CommandRequest>) -> Result<CommandResult, LeaderError> {
         let (answer, result) = oneshot::channel();
         self.mailbox.try_send(Message { request, answer }).map_err(|error| match error {
-            mpsc::error::TrySendError::Full(_) => HostError::Busy,
-            mpsc::error::TrySendError::Closed(_) => HostError::Stopped,
+            mpsc::error::TrySendError::Full(_) => LeaderError::Busy,
+            mpsc::error::TrySendError::Closed(_) => LeaderError::Stopped,
         })?;
         match tokio::time::timeout(ANSWER_DEADLINE, result).await {
             Ok(Ok(answer)) => answer,
             // The task dropped the message or is late. Only the task could tell whether the command was
             // decided.
-            Ok(Err(_)) | Err(_) => Err(HostError::OutcomeUnknown),
+            Ok(Err(_)) | Err(_) => Err(LeaderError::OutcomeUnknown),
         }
     }
 
@@ -375,7 +375,7 @@ impl ShowHandle {
     }
 
     /// Waits for the proof that earlier reads here returned the latest state.
-    pub async fn prove_current(&self) -> Result<(), HostError> {
+    pub async fn prove_current(&self) -> Result<(), LeaderError> {
         Ok(self.lease.confirm_now().await?)
     }
 

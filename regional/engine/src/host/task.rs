@@ -19,9 +19,9 @@ use tokio::time::{Instant, sleep_until};
 use super::leadership::{End, Leadership, LeadershipEvent};
 use super::pending_state::PendingState;
 use super::refusal_cache::RefusalCache;
-use super::{CommandResult, HostError, Message, ShowLeaders};
+use super::{CommandResult, LeaderError, Message, ShowLeaders};
 use crate::clock::boot_ms;
-use crate::replicas::Payload;
+use crate::replica_store::Payload;
 use crate::seat_map::LiveSeatMap;
 
 /// The maximum number of commands in one entry.
@@ -67,7 +67,7 @@ pub(super) struct Task {
     pub refusals: RefusalCache,
 }
 
-type AnswerSender = oneshot::Sender<Result<CommandResult, HostError>>;
+type AnswerSender = oneshot::Sender<Result<CommandResult, LeaderError>>;
 
 /// An entry that is being committed, and the callers that wait for it.
 pub(super) struct Batch {
@@ -280,7 +280,7 @@ impl Task {
         match self.leadership.propose(payload) {
             Some((_, events)) => self.handle_events(events),
             None => {
-                self.fail(&HostError::OutcomeUnknown);
+                self.fail(&LeaderError::OutcomeUnknown);
                 Err("no longer led here")
             }
         }
@@ -310,19 +310,19 @@ impl Task {
         match end {
             // The entry was not written, and no later entry can be written without it.
             End::HeadMoved => {
-                self.fail(&HostError::Stopped);
+                self.fail(&LeaderError::Stopped);
                 "another process leads"
             }
             End::Failed(why) => {
-                self.fail(&HostError::Unavailable(why));
+                self.fail(&LeaderError::Unavailable(why));
                 "the journal refused"
             }
             End::NoStore(_) => {
-                self.fail(&HostError::OutcomeUnknown);
+                self.fail(&LeaderError::OutcomeUnknown);
                 "the local store cannot be reached"
             }
             End::Stopped(_) => {
-                self.fail(&HostError::OutcomeUnknown);
+                self.fail(&LeaderError::OutcomeUnknown);
                 "deposed"
             }
         }
@@ -339,7 +339,7 @@ impl Task {
         why
     }
 
-    fn fail(&mut self, failure: &HostError) {
+    fn fail(&mut self, failure: &LeaderError) {
         for batch in self.in_flight.drain(..).collect::<Vec<_>>() {
             self.answer(batch.waiting, Some(failure.clone()));
         }
@@ -364,7 +364,7 @@ impl Task {
     /// No entry confirms a negative answer. It waits for the proof that no other process led when it was
     /// decided: another leader may have executed the same command, and a retry under its key would then get
     /// the opposite answer.
-    fn answer(&self, waiting: Vec<PendingAnswer>, failure: Option<HostError>) {
+    fn answer(&self, waiting: Vec<PendingAnswer>, failure: Option<LeaderError>) {
         let (leaders, show, lease) = (self.leaders.clone(), self.show, self.leadership.lease());
         let is_open = |waiting: &PendingAnswer| waiting.is_negative() && !lease.is_proven(waiting.since);
         let (open, certain): (Vec<PendingAnswer>, Vec<PendingAnswer>) =
@@ -372,13 +372,13 @@ impl Task {
         answer(&leaders, show, certain, failure);
         let Some(since) = open.iter().map(|waiting| waiting.since).max() else { return };
         tokio::spawn(async move {
-            let failure = lease.confirm_since(since).await.err().map(HostError::from);
+            let failure = lease.confirm_since(since).await.err().map(LeaderError::from);
             answer(&leaders, show, open, failure);
         });
     }
 }
 
-fn answer(leaders: &ShowLeaders, show: ShowId, waiting: Vec<PendingAnswer>, failure: Option<HostError>) {
+fn answer(leaders: &ShowLeaders, show: ShowId, waiting: Vec<PendingAnswer>, failure: Option<LeaderError>) {
     let counts = &leaders.0.deps.metrics.commands;
     for PendingAnswer { caller, answer, .. } in waiting {
         let (count, answer) = match (&failure, answer) {

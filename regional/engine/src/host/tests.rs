@@ -20,7 +20,7 @@ use show::{Event, SeatStatus, SeatType};
 use tokio_util::sync::CancellationToken;
 
 use super::*;
-use crate::replicas::peers::Endpoints;
+use crate::replica_store::peers::Endpoints;
 use crate::testing::{
     PATIENCE, database, deps, new_show, owned_by, region, reserve_seat, show, start_engine, wait_until,
 };
@@ -96,7 +96,7 @@ async fn two_processes_on_one_show_never_fork_it() {
                 won.insert(*reservation);
             }
             // While the leadership changes, a request may find no leader. Then it certainly had no effect.
-            Ok(CommandResult::Refused { .. }) | Err(HostError::Unavailable(_)) => {}
+            Ok(CommandResult::Refused { .. }) | Err(LeaderError::Unavailable(_)) => {}
             other => panic!("{other:?}"),
         }
     }
@@ -117,7 +117,7 @@ async fn another_regions_show_is_not_led_here() {
     let other = start_engine(&url, 2);
     owned_by(&other, id, "us", 2);
     let error = other.leaders.get(id).await.err().unwrap();
-    assert!(matches!(error, HostError::NotOwner { epoch: 2, .. }), "{error}");
+    assert!(matches!(error, LeaderError::NotOwner { epoch: 2, .. }), "{error}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -160,7 +160,7 @@ async fn a_corrupt_journal_is_reported_and_not_served() {
     let next = start_engine(&url, 2);
     owned_by(&next, id, "eu", 1);
     let error = next.leaders.get(id).await.err().unwrap();
-    assert!(matches!(&error, HostError::Broken(why) if why.contains("corrupt at 2")), "{error}");
+    assert!(matches!(&error, LeaderError::Broken(why) if why.contains("corrupt at 2")), "{error}");
 }
 
 /// Puts three entries of one show under way at once. A lock on the show's head in Postgres delays them until
@@ -170,7 +170,7 @@ async fn three_in_flight(
     id: ShowId,
     seats: [&str; 3],
     end: impl AsyncFnOnce(&deadpool_postgres::Object),
-) -> (Vec<Result<CommandResult, HostError>>, u64) {
+) -> (Vec<Result<CommandResult, LeaderError>>, u64) {
     let host = engine.leaders.get(id).await.unwrap();
     let mut blocker = engine.pool.get().await.unwrap();
     let lock = blocker.transaction().await.unwrap();
@@ -259,7 +259,7 @@ async fn a_full_mailbox_rejects_new_commands_and_still_answers_queued_ones() {
             }
         }
         let error = engine.leaders.execute(id, reserve_seat(id, "B2", None)).await.err().unwrap();
-        assert!(matches!(error, HostError::Busy), "{error}");
+        assert!(matches!(error, LeaderError::Busy), "{error}");
         let response = Problem::from(error).render(None);
         assert_eq!(response.status(), StatusCode::SERVICE_UNAVAILABLE);
         assert_eq!(response.headers()["retry-after"], "1");

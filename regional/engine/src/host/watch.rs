@@ -16,7 +16,7 @@ use tokio::task::{JoinError, JoinSet};
 use tokio::time::{Instant, sleep, sleep_until};
 use tokio_util::sync::CancellationToken;
 
-use super::{HostError, ShowLeaders};
+use super::{LeaderError, ShowLeaders};
 
 /// The minimum pause between two passes over the registry's changes, which arrive in bursts.
 const LOOK: Duration = Duration::from_millis(5);
@@ -104,7 +104,7 @@ struct Takeover {
     queue: VecDeque<ShowId>,
     /// The present maximum of `under_way`.
     at_once: usize,
-    under_way: JoinSet<(ShowId, Result<(), HostError>)>,
+    under_way: JoinSet<(ShowId, Result<(), LeaderError>)>,
     /// Shows that could not be led, with the time of the next attempt, in the order of these times.
     again: VecDeque<(Instant, ShowId)>,
 }
@@ -186,19 +186,19 @@ impl Takeover {
         self.leaders.0.catching_up.store(waits, Ordering::Relaxed);
     }
 
-    fn ended(&mut self, ended: Result<(ShowId, Result<(), HostError>), JoinError>) {
+    fn ended(&mut self, ended: Result<(ShowId, Result<(), LeaderError>), JoinError>) {
         let (show, ended) = match ended {
             Ok(ended) => ended,
             Err(error) => return tracing::error!(%error, "an attempt to lead a show was aborted"),
         };
         match ended {
             // An attempt is stopped with the session that it was made under; the next session makes another.
-            Err(error @ (HostError::Unavailable(_) | HostError::Stopped)) => {
+            Err(error @ (LeaderError::Unavailable(_) | LeaderError::Stopped)) => {
                 tracing::debug!(%show, %error, "cannot lead the show yet");
                 self.at_once = (self.at_once - 1).max(AT_ONCE_MIN);
                 self.again.push_back((Instant::now() + RETRY, show));
             }
-            Err(HostError::Broken(why)) => {
+            Err(LeaderError::Broken(why)) => {
                 tracing::error!(%show, why, "cannot lead a show that was moved to this region");
             }
             // The show is led, was moved elsewhere, or is archived.

@@ -273,8 +273,8 @@ async fn execute(connection: &Connection, batch: &[PendingWrite]) -> Result<Hash
         &events,
         &formats,
     ];
-    let asked = connection.client.query(&connection.append, &params);
-    match tokio::time::timeout(DEADLINE, asked).await {
+    let query = connection.client.query(&connection.append, &params);
+    match tokio::time::timeout(DEADLINE, query).await {
         Ok(Ok(rows)) => Ok(rows.iter().map(|row| ShowId(row.get(0))).collect()),
         Ok(Err(error)) if surely_rolled_back(&error) => Err(Failure::NotDone(describe(&error))),
         Ok(Err(error)) => Err(Failure::Unknown(describe(&error))),

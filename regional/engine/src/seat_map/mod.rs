@@ -1,5 +1,5 @@
 //! The live seat map of one show in this process, for readers and watchers, whether the process leads the
-//! show or only has a copy of it ([`crate::replicas::copies`]).
+//! show or only has a copy of it ([`crate::replica_store::copies`]).
 //!
 //! Invariants: the map contains committed changes only. A watcher's events never go back in time, and every
 //! change of a seat is followed by an event with that state or a later one. Watchers do not delay each other:

@@ -35,11 +35,11 @@ pub fn settled_journal() -> Vec<Draft> {
     let (second, _) = stage.buy(customer, &["B1"]);
     stage.cancel(second, None, false).unwrap();
     let ticket = stage.ticket(first);
-    stage.tell(Command::Block { seats: vec!["B4".into()], reason: "broken".into() });
+    stage.execute(Command::Block { seats: vec!["B4".into()], reason: "broken".into() });
     stage.reserve(customer, &["A3"]).unwrap();
     stage.pass(700);
     let scan = CheckIn { ticket, nonce: "1".into(), at: None, force: false };
-    stage.tell(Command::CheckIn(scan));
+    stage.execute(Command::CheckIn(scan));
     let declined = stage.reserve(UserId::new(), &["B2"]).unwrap();
     let failed = stage.start_payment(declined, Method::Card).unwrap();
     stage.settle(failed, Outcome::Failed { reason: "no".into(), declined: true });

@@ -73,7 +73,7 @@ impl<K: Kind> Choosing<K> {
             }
             (Self::Fetching(fetching), Answer::Entries { before, entries, .. }) if *from == fetching.from => {
                 match fetching.page(rules, before, entries) {
-                    Fetched::More => Outcome::Going(vec![fetching.ask(term.ballot)]),
+                    Fetched::More => Outcome::Going(vec![fetching.next_fetch(term.ballot)]),
                     Fetched::Moved => Outcome::Failed(Why::LogMoved),
                     Fetched::All { prev, entries } => {
                         let (chosen, committed) = (fetching.chosen.clone(), fetching.after);
@@ -97,13 +97,13 @@ impl<K: Kind> Choosing<K> {
         }
     }
 
-    pub fn nudge(&self, term: &Term<K>, region: &K::Region) -> Vec<Effect<K>> {
+    pub fn resend(&self, term: &Term<K>, region: &K::Region) -> Vec<Effect<K>> {
         match self {
             Self::Preparing { promises } if !promises.contains_key(region) => {
                 let request = Request::Prepare { ballot: term.ballot };
                 vec![Effect::Send { to: region.clone(), request }]
             }
-            Self::Fetching(fetching) if *region == fetching.from => vec![fetching.ask(term.ballot)],
+            Self::Fetching(fetching) if *region == fetching.from => vec![fetching.next_fetch(term.ballot)],
             Self::Copying { append, .. } if *region == term.own => vec![append_locally(term, append)],
             _ => Vec::new(),
         }
@@ -131,7 +131,7 @@ impl<K: Kind> Choosing<K> {
             return Outcome::Failed(Why::Contradiction);
         }
         let fetching = Fetching::new(from.clone(), best.last.clone(), own.committed);
-        let effect = fetching.ask(term.ballot);
+        let effect = fetching.next_fetch(term.ballot);
         *self = Self::Fetching(fetching);
         Outcome::Going(vec![effect])
     }
@@ -163,7 +163,7 @@ impl<K: Kind> Fetching<K> {
         Request::Fetch { ballot, after: self.entries.last().map_or(self.after, |entry| entry.seq) }
     }
 
-    fn ask(&self, ballot: Ballot) -> Effect<K> {
+    fn next_fetch(&self, ballot: Ballot) -> Effect<K> {
         Effect::Send { to: self.from.clone(), request: self.request(ballot) }
     }
 

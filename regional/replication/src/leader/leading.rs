@@ -169,7 +169,7 @@ impl<K: Kind> Leading<K> {
 
     /// Sends a follower the entries that it has not acknowledged, or a heartbeat if there are none. Repeats
     /// to the local store the writes whose transaction returned no result.
-    pub fn nudge(&mut self, limits: &Limits, term: &Term<K>, region: &K::Region) -> Vec<Effect<K>> {
+    pub fn resend(&mut self, limits: &Limits, term: &Term<K>, region: &K::Region) -> Vec<Effect<K>> {
         let mut effects = Vec::new();
         let (led, last) = (self.led, self.last_seq());
         let Some(progress) = self.progress.get_mut(region) else { return effects };
@@ -219,7 +219,7 @@ impl<K: Kind> Leading<K> {
         let due: Vec<K::Region> =
             self.progress.iter().filter(|(_, p)| is_due(p)).map(|(r, _)| r.clone()).collect();
         let mut effects: Vec<Effect<K>> =
-            due.iter().flat_map(|region| self.nudge(limits, term, region)).collect();
+            due.iter().flat_map(|region| self.resend(limits, term, region)).collect();
         if self.unsettled && self.committed > 0 {
             effects.push(Effect::Settled { epoch: term.ballot.epoch });
         }

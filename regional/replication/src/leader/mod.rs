@@ -193,10 +193,10 @@ impl<K: Kind> Leader<K> {
 
     /// Repeats to one region what it has not acknowledged, or sends a heartbeat. Called after a connection
     /// was restored, and by [`Self::tick`].
-    pub fn nudge(&mut self, region: &K::Region) -> Vec<Effect<K>> {
+    pub fn resend(&mut self, region: &K::Region) -> Vec<Effect<K>> {
         match &mut self.phase {
-            Phase::Choosing(choosing) => choosing.nudge(&self.term, region),
-            Phase::Leading(leading) => leading.nudge(&self.limits, &self.term, region),
+            Phase::Choosing(choosing) => choosing.resend(&self.term, region),
+            Phase::Leading(leading) => leading.resend(&self.limits, &self.term, region),
             Phase::Chosen { .. } | Phase::Stopped => Vec::new(),
         }
     }
@@ -205,7 +205,7 @@ impl<K: Kind> Leader<K> {
     /// ballot; the write counts when *the repetition* succeeds (R2, R3). No command is decided again.
     pub fn own_unknown(&mut self) -> Vec<Effect<K>> {
         let own = self.term.own.clone();
-        self.nudge(&own)
+        self.resend(&own)
     }
 
     /// Sends what is due by time alone: heartbeats, and repetitions of unacknowledged messages.
@@ -247,12 +247,12 @@ impl<K: Kind> Leader<K> {
     /// Repeats all unacknowledged messages to all regions.
     pub fn resend_all(&mut self) -> Vec<Effect<K>> {
         let all: BTreeSet<K::Region> = self.term.replicas.union(&self.term.prior).cloned().collect();
-        all.iter().flat_map(|region| self.nudge(region)).collect()
+        all.iter().flat_map(|region| self.resend(region)).collect()
     }
 
     /// Handles the registry's record of the show. A later epoch ends the attempt; the same epoch without a
     /// `prior` means that the change of replicas is settled.
-    pub fn heard(&mut self, epoch: u64, has_prior: bool) -> Vec<Effect<K>> {
+    pub fn registry_changed(&mut self, epoch: u64, has_prior: bool) -> Vec<Effect<K>> {
         if epoch > self.term.ballot.epoch {
             return self.stop(Why::Registry);
         }
@@ -294,9 +294,9 @@ impl<K: Kind> Leader<K> {
 
     fn counts(&self, from: &K::Region, incarnation: u64) -> bool {
         use super::rules::{Rule, Rules};
-        let asked = self.term.replicas.contains(from) || self.term.prior.contains(from);
+        let is_member = self.term.replicas.contains(from) || self.term.prior.contains(from);
         let whole = self.term.incarnations.get(from) == Some(&incarnation);
-        asked && (whole || !self.rules.holds(Rule::IncarnationCounts))
+        is_member && (whole || !self.rules.holds(Rule::IncarnationCounts))
     }
 
     fn settle(&mut self, outcome: choosing::Outcome<K>) -> Vec<Effect<K>> {

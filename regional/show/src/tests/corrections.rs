@@ -3,7 +3,7 @@
 use super::*;
 
 fn refusal(stage: &mut Stage, command: Command) -> Refusal {
-    refused(stage.tell(command)).unwrap_err()
+    refused(stage.execute(command)).unwrap_err()
 }
 
 fn terms(prices: Option<Vec<PriceLine>>, limit: Option<Option<u32>>) -> Command {
@@ -43,7 +43,7 @@ fn tickets(stage: &Stage, id: ReservationId) -> Vec<(String, TicketStatus)> {
 }
 
 fn scan(stage: &mut Stage, ticket: TicketId, nonce: &str) -> Decision {
-    stage.tell(Command::CheckIn(CheckIn { ticket, nonce: nonce.into(), at: None, force: false }))
+    stage.execute(Command::CheckIn(CheckIn { ticket, nonce: nonce.into(), at: None, force: false }))
 }
 
 #[test]
@@ -56,7 +56,7 @@ fn a_show_follows_its_cinema_and_its_film_until_it_begins() {
         title: Some("The Wizard of Oz".into()),
         runtime_min: Some(130),
     };
-    let decision = stage.tell(Command::CorrectFacts(wanted.clone()));
+    let decision = stage.execute(Command::CorrectFacts(wanted.clone()));
     let Decision::Do(events) = decision else { panic!("{decision:?}") };
     let [Event::FactsCorrected(correction)] = &events[..] else { panic!("{events:?}") };
     // The event contains only what differs, with the values before.
@@ -71,14 +71,14 @@ fn a_show_follows_its_cinema_and_its_film_until_it_begins() {
     assert_eq!((facts.time_zone.as_str(), facts.runtime_min), ("Europe/London", 130));
     assert_eq!(facts.ends_at(stage.show.starts_at), stage.show.starts_at + SignedDuration::from_mins(130));
     assert_eq!(before.plan.facts.runtime_min, 103, "earlier states do not change");
-    assert_eq!(stage.tell(Command::CorrectFacts(wanted)), Decision::Already);
+    assert_eq!(stage.execute(Command::CorrectFacts(wanted)), Decision::Already);
 
     let other = || Command::CorrectFacts(CorrectableFacts { title: Some("Oz".into()), ..Default::default() });
     let mut canceled = Stage::new();
-    canceled.tell(Command::CancelShow { reason: "no power".into() });
-    assert_eq!(canceled.tell(other()), Decision::Already);
+    canceled.execute(Command::CancelShow { reason: "no power".into() });
+    assert_eq!(canceled.execute(other()), Decision::Already);
     stage.now = stage.show.starts_at;
-    assert_eq!(stage.tell(other()), Decision::Already, "a past show keeps what it was sold as");
+    assert_eq!(stage.execute(other()), Decision::Already, "a past show keeps what it was sold as");
 }
 
 #[test]
@@ -86,28 +86,30 @@ fn new_prices_apply_only_to_later_sales() {
     let mut stage = Stage::new();
     let (ada, bob) = (UserId::new(), UserId::new());
     let child = vec![("A3".to_owned(), Some("child".to_owned())), ("B1".to_owned(), None)];
-    let held = stage.wish(Wanted { customer: Some(ada), ..Wanted::new(Wish::Seats(child)) }).unwrap();
+    let held = stage
+        .reserve_with(Wanted { customer: Some(ada), ..Wanted::new(SeatSelection::Seats(child)) })
+        .unwrap();
     let (paid, payment) = stage.buy(bob, &["B2"]);
     let mut prices = facts().prices;
     prices.retain(|price| price.category != "child");
     prices.iter_mut().for_each(|price| price.amount *= 2);
     prices.push(PriceLine { seat_type: SeatType::Standard, category: "student".into(), amount: 900 });
-    assert!(matches!(stage.tell(terms(Some(prices.clone()), None)), Decision::Do(_)));
-    assert_eq!(stage.tell(terms(Some(prices), None)), Decision::Already);
+    assert!(matches!(stage.execute(terms(Some(prices.clone()), None)), Decision::Do(_)));
+    assert_eq!(stage.execute(terms(Some(prices), None)), Decision::Already);
 
     let totals = |stage: &Stage| [held, paid].map(|id| stage.reservation(id).total_minor());
     assert_eq!(totals(&stage), [2_200, 1_500]);
     let new = stage.reserve(UserId::new(), &["B3"]).unwrap();
     assert_eq!(stage.reservation(new).total_minor(), 3_000);
     let student = vec![("A4".to_owned(), Some("student".to_owned()))];
-    let student = stage.wish(Wanted::new(Wish::Seats(student))).unwrap();
+    let student = stage.reserve_with(Wanted::new(SeatSelection::Seats(student))).unwrap();
     let line = stage.reservation(student).seats[0];
     assert_eq!((stage.show.category(line.category), line.amount), ("student", 900));
     // A seat that the customer keeps costs the same, also in a category that is no longer sold. Another seat costs
     // what it costs now.
     let kept = vec![("A3".to_owned(), Some("child".to_owned())), ("B4".to_owned(), None)];
     let change = ChangeSeats { reservation: held, seats: kept, by_staff: false };
-    refused(stage.tell(Command::ChangeSeats(change))).unwrap();
+    refused(stage.execute(Command::ChangeSeats(change))).unwrap();
     assert_eq!(stage.reservation(held).total_minor(), 700 + 3_000);
     stage.start_payment(held, Method::Cash).unwrap();
     stage.cancel(paid, None, false).unwrap();
@@ -119,10 +121,10 @@ fn a_new_seat_limit_keeps_existing_reservations() {
     let mut stage = Stage::new();
     let ada = UserId::new();
     let held = stage.reserve(ada, &["A3", "A4", "B1"]).unwrap();
-    refused(stage.tell(terms(None, Some(Some(2))))).unwrap();
+    refused(stage.execute(terms(None, Some(Some(2))))).unwrap();
     assert_eq!(stage.reservation(held).seats.len(), 3);
     assert_eq!(stage.reserve(ada, &["B2"]).unwrap_err(), Refusal::SeatLimit { limit: 2 });
-    refused(stage.tell(terms(None, Some(None)))).unwrap();
+    refused(stage.execute(terms(None, Some(None)))).unwrap();
     stage.reserve(ada, &["B2"]).unwrap();
     stage.now = stage.show.starts_at;
     assert!(matches!(refusal(&mut stage, terms(None, Some(Some(2)))), Refusal::WrongState(_)));
@@ -133,7 +135,7 @@ fn a_paid_customer_moves_from_a_broken_seat_at_the_same_price() {
     let mut stage = Stage::new();
     let (id, payment) = stage.buy(UserId::new(), &["A3", "A4"]);
     let old = stage.ticket(id);
-    refused(stage.tell(moving(id, &[("A3", "B1")], true))).unwrap();
+    refused(stage.execute(moving(id, &[("A3", "B1")], true))).unwrap();
     assert_eq!([stage.seat("A3"), stage.seat("B1")], [SeatStatus::Blocked, SeatStatus::Sold]);
     assert_eq!(stage.reservation(id).total_minor(), 2_000, "the better seat costs nothing more");
     let (valid, void) = (TicketStatus::Valid, TicketStatus::Canceled);
@@ -154,7 +156,8 @@ fn staff_cannot_give_themselves_better_seats() {
     let (id, _) = stage.buy(employee, &["A3"]);
     for (by, expected) in [(employee, Err(Refusal::OwnOrder)), (UserId::new(), Ok(()))] {
         let command = moving(id, &[("A3", "B1")], false);
-        let moved = stage.ask(CommandRequest { command, by: Some(by), key: None, trace: None, from: None });
+        let moved =
+            stage.submit(CommandRequest { command, by: Some(by), key: None, trace: None, from: None });
         assert_eq!(refused(moved), expected);
     }
 }
@@ -167,7 +170,7 @@ fn an_admitted_visitor_stays_admitted_after_a_move() {
     let old = stage.ticket(id);
     scan(&mut stage, old, "1");
     stage.now = stage.show.starts_at + SignedDuration::from_mins(5);
-    refused(stage.tell(moving(id, &[("A3", "A4")], false))).unwrap();
+    refused(stage.execute(moving(id, &[("A3", "A4")], false))).unwrap();
     let new = stage.show.reservations.get(&id).unwrap().tickets().last().unwrap().id;
     assert!(matches!(scan(&mut stage, new, "2"), Decision::Refuse(Refusal::AlreadyAdmitted { .. })));
     assert_eq!(stage.seat("A3"), SeatStatus::Free);
@@ -193,7 +196,7 @@ fn a_move_needs_a_paid_seat_and_a_free_one() {
         assert_eq!(refusal(&mut stage, moving(id, moves, false)), expected, "{moves:?}");
     }
     assert!(matches!(refusal(&mut stage, moving(held, &[("B1", "B2")], false)), Refusal::WrongState(_)));
-    refused(stage.tell(moving(id, &[("A1", "B2"), ("A2", "B3")], false))).unwrap();
+    refused(stage.execute(moving(id, &[("A1", "B2"), ("A2", "B3")], false))).unwrap();
     stage.cancel(id, None, true).unwrap();
     assert!(matches!(refusal(&mut stage, moving(id, &[("B2", "B4")], false)), Refusal::WrongState(_)));
 }
@@ -286,24 +289,24 @@ fn a_corrected_address_replaces_the_old_one() {
     let mut stage = Stage::new();
     let address = |stage: &Stage, id| stage.reservation(id).contact.clone();
     let contact = Some(Contact::counted("adda@example.org"));
-    let bought = stage.wish(Wanted { contact, ..Wanted::seats(&["B1"]) }).unwrap();
+    let bought = stage.reserve_with(Wanted { contact, ..Wanted::seats(&["B1"]) }).unwrap();
     stage.start_payment(bought, Method::Cash).unwrap();
     let confirm = |reservation, address: Option<&str>| Command::RequestConfirmation {
         reservation,
         contact: address.map(Contact::counted),
     };
     for new in [Some("ada@example.org"), None] {
-        refused(stage.tell(confirm(bought, new))).unwrap();
+        refused(stage.execute(confirm(bought, new))).unwrap();
         assert_eq!(address(&stage, bought), Some(Contact::counted("ada@example.org")), "{new:?}");
     }
 
-    let unpaid = stage.wish(Wanted::seats(&["A3"])).unwrap();
+    let unpaid = stage.reserve_with(Wanted::seats(&["A3"])).unwrap();
     assert!(matches!(refusal(&mut stage, confirm(unpaid, None)), Refusal::WrongState(_)));
-    refused(stage.tell(confirm(unpaid, Some("eve@example.org")))).unwrap();
+    refused(stage.execute(confirm(unpaid, Some("eve@example.org")))).unwrap();
     assert_eq!(address(&stage, unpaid), Some(Contact::counted("eve@example.org")));
     stage.pass(600);
     assert_eq!(refusal(&mut stage, confirm(unpaid, Some("ada@example.org"))), Refusal::ReservationExpired);
-    let nameless = stage.wish(Wanted::seats(&["A3"])).unwrap();
+    let nameless = stage.reserve_with(Wanted::seats(&["A3"])).unwrap();
     stage.start_payment(nameless, Method::Cash).unwrap();
     assert_eq!(
         refusal(&mut stage, confirm(nameless, None)),

@@ -20,14 +20,14 @@ fn customers_have_a_seat_limit_and_staff_who_exceed_it_are_recorded() {
     let three = ["A1", "A2", "B3"];
     assert_eq!(stage.reserve(ada, &three).unwrap_err(), Refusal::SeatLimit { limit: 6 });
     let by_bob = Wanted { customer: Some(ada), staff: Some(bob), ..Wanted::seats(&three) };
-    let id = stage.wish(by_bob).unwrap();
+    let id = stage.reserve_with(by_bob).unwrap();
     let waiver = Waiver { rule: Rule::SeatLimit, by: Some(bob), at: stage.now };
     assert_eq!(stage.reservation(id).waivers, [waiver]);
     // The journal records the waiver.
     let stored = String::from_utf8(encode(stage.journal.last().unwrap())).unwrap();
     assert!(stored.contains(r#""waived":["seat-limit"]"#) && stored.contains(&bob.to_string()), "{stored}");
     // If staff break no rule, there is no waiver.
-    let id = stage.wish(Wanted { staff: Some(bob), ..guest("eve@example.org", &["B4"]) }).unwrap();
+    let id = stage.reserve_with(Wanted { staff: Some(bob), ..guest("eve@example.org", &["B4"]) }).unwrap();
     assert_eq!(stage.reservation(id).waivers, []);
 }
 
@@ -42,7 +42,7 @@ fn a_change_by_staff_above_the_limit_records_the_employee() {
     let seats = ["B1", "B3", "A3"].map(|s| (s.to_owned(), None)).to_vec();
     let mut change = |by_staff| {
         let command = Command::ChangeSeats(ChangeSeats { reservation: id, seats: seats.clone(), by_staff });
-        refused(stage.ask(CommandRequest { command, by: Some(bob), key: None, trace: None, from: None }))
+        refused(stage.submit(CommandRequest { command, by: Some(bob), key: None, trace: None, from: None }))
     };
     assert_eq!(change(false).unwrap_err(), Refusal::SeatLimit { limit: 2 });
     change(true).unwrap();
@@ -56,14 +56,14 @@ fn an_unverified_address_counts_toward_no_limit() {
     let mut stage = Stage::new();
     let ada = UserId::new();
     // A partner sells to someone who gives Ada's address. Together with her own seats this exceeds the limit.
-    stage.wish(guest("ada@example.org", &["A1", "A2", "A3", "A4"])).unwrap();
+    stage.reserve_with(guest("ada@example.org", &["A1", "A2", "A3", "A4"])).unwrap();
     stage
-        .wish(Wanted { customer: Some(ada), ..guest("ada@example.org", &["B1", "B2", "B3", "B4"]) })
+        .reserve_with(Wanted { customer: Some(ada), ..guest("ada@example.org", &["B1", "B2", "B3", "B4"]) })
         .unwrap();
     // A single order has the same limit for guests.
     let mut small = Stage::of(Created { max_seats_per_customer: Some(2), ..facts() });
     let three = guest("ada@example.org", &["B1", "B2", "B3"]);
-    assert_eq!(small.wish(three).unwrap_err(), Refusal::SeatLimit { limit: 2 });
+    assert_eq!(small.reserve_with(three).unwrap_err(), Refusal::SeatLimit { limit: 2 });
 }
 
 /// The customers of a household share an address and are accepted; a hoarder with many accounts is refused.
@@ -74,15 +74,15 @@ fn one_address_has_as_many_seats_as_ten_customers() {
     let mut stage = Stage::of(facts);
     let names: Vec<String> = stage.show.plan.places().map(|place| place.name.to_owned()).collect();
     for pair in names[..20].chunks(2) {
-        stage.wish(from(1, &[&pair[0], &pair[1]])).unwrap();
+        stage.reserve_with(from(1, &[&pair[0], &pair[1]])).unwrap();
     }
     let limit = Refusal::AddressLimit { limit: 20 };
-    assert_eq!(stage.wish(from(1, &[&names[20]])).unwrap_err(), limit);
+    assert_eq!(stage.reserve_with(from(1, &[&names[20]])).unwrap_err(), limit);
     // The limit does not apply to other addresses or to reservations without one. Staff may exceed it, and
     // the waiver names them.
-    let moved = stage.wish(from(2, &[&names[20]])).unwrap();
+    let moved = stage.reserve_with(from(2, &[&names[20]])).unwrap();
     stage.reserve(UserId::new(), &[&names[21]]).unwrap();
-    let staff = stage.wish(Wanted { staff: Some(UserId::new()), ..from(1, &[&names[22]]) }).unwrap();
+    let staff = stage.reserve_with(Wanted { staff: Some(UserId::new()), ..from(1, &[&names[22]]) }).unwrap();
     assert_eq!(stage.reservation(staff).waivers[0].rule, Rule::AddressLimit);
     stage.change(moved, &[&names[23], &names[24]]).unwrap();
     // A change to equally many seats is allowed. Canceled seats make room for others at the address.
@@ -90,7 +90,7 @@ fn one_address_has_as_many_seats_as_ten_customers() {
     assert_eq!(stage.change(first, &[&names[0], &names[25]]), Ok(()), "not more seats than before");
     stage.cancel(staff, None, true).unwrap();
     stage.cancel(first, Some(&[&names[25]]), false).unwrap();
-    let one_more = stage.wish(from(1, &[&names[26]])).unwrap();
+    let one_more = stage.reserve_with(from(1, &[&names[26]])).unwrap();
     assert_eq!(stage.change(one_more, &[&names[26], &names[27]]).unwrap_err(), limit);
     // The journal does not contain the address in readable form, only the digest that the caller computed.
     let stored = String::from_utf8(encode(stage.journal.last().unwrap())).unwrap();
@@ -181,24 +181,24 @@ fn by_turns(
 #[test]
 fn several_accounts_at_one_address_cannot_hold_the_same_seats_for_ever() {
     let mut stage = Stage::new();
-    let (held, refusal) = by_turns(&mut stage, |stage| stage.wish(from(1, &["B1", "B2"])));
+    let (held, refusal) = by_turns(&mut stage, |stage| stage.reserve_with(from(1, &["B1", "B2"])));
     assert!(held <= SignedDuration::from_secs(3 * 600), "{held}");
     let Refusal::HoldLimit { until, seats } = refusal else { panic!("{refusal:?}") };
     assert_eq!((seats, until), (vec!["B1".to_owned(), "B2".to_owned()], stage.now + stage.show.plan.hold()));
     // A neighbour behind the same address gets any other seat, also by a request for the best ones.
-    let neighbour = stage.wish(from(1, &["B3"])).unwrap();
-    let premium = Wish::Best { count: 1, kind: Some(SeatType::Premium), category: None };
+    let neighbour = stage.reserve_with(from(1, &["B3"])).unwrap();
+    let premium = SeatSelection::Best { count: 1, kind: Some(SeatType::Premium), category: None };
     let best = Wanted { customer: Some(UserId::new()), origin: Some(Origin(1)), ..Wanted::new(premium) };
-    let best = stage.wish(best).unwrap();
+    let best = stage.reserve_with(best).unwrap();
     let seat = stage.show.plan.seat("B4").unwrap();
     assert_eq!(stage.reservation(best).seats[0].seat, seat);
     // Nor does a change of seats lead around the rule.
     let refusal = stage.change(neighbour, &["B1"]).unwrap_err();
     assert_eq!(refusal, Refusal::HoldLimit { until, seats: vec!["B1".into()] });
     // Everyone else gets the seats at once, and this address after one hold time.
-    stage.wish(from(2, &["B1"])).unwrap();
+    stage.reserve_with(from(2, &["B1"])).unwrap();
     stage.now = until;
-    stage.wish(from(1, &["B2"])).unwrap();
+    stage.reserve_with(from(1, &["B2"])).unwrap();
 }
 
 /// Each account takes other seats by changing its reservation, and leaves the first ones to the next account.
@@ -206,7 +206,7 @@ fn several_accounts_at_one_address_cannot_hold_the_same_seats_for_ever() {
 fn a_change_of_seats_does_not_hide_that_they_are_held_by_turns() {
     let mut stage = Stage::new();
     let (held, _) = by_turns(&mut stage, |stage| {
-        let id = stage.wish(from(1, &["B1"]))?;
+        let id = stage.reserve_with(from(1, &["B1"]))?;
         stage.pass(5);
         stage.change(id, &["B2"])?;
         stage.change(id, &["B1"])?;
@@ -221,15 +221,15 @@ fn one_address_holds_half_of_the_hall_at_most_and_then_others_there_must_pay_fir
     let mut stage = Stage::of(rules::hall(4, 5));
     let names: Vec<String> = stage.show.plan.places().map(|place| place.name.to_owned()).collect();
     let seats = |range: std::ops::Range<usize>| names[range].iter().map(String::as_str).collect::<Vec<_>>();
-    let first = stage.wish(from(1, &seats(0..4))).unwrap();
-    stage.wish(from(1, &seats(4..10))).unwrap();
-    let refusal = stage.wish(from(1, &seats(10..11))).unwrap_err();
+    let first = stage.reserve_with(from(1, &seats(0..4))).unwrap();
+    stage.reserve_with(from(1, &seats(4..10))).unwrap();
+    let refusal = stage.reserve_with(from(1, &seats(10..11))).unwrap_err();
     assert!(matches!(&refusal, Refusal::HoldLimit { seats, .. } if seats.is_empty()), "{refusal:?}");
     // An office whose people pay can buy all seats.
     let payment = stage.start_payment(first, Method::Card).unwrap();
     stage.settle(payment, Outcome::Completed);
-    stage.wish(from(1, &seats(10..16))).unwrap();
-    stage.wish(from(2, &seats(16..20))).unwrap();
+    stage.reserve_with(from(1, &seats(10..16))).unwrap();
+    stage.reserve_with(from(2, &seats(16..20))).unwrap();
 }
 
 #[test]

@@ -70,13 +70,13 @@ fn run_case(facts: &story::Facts, steps: &[Step]) -> Result<[u64; 3], String> {
     let created = facts.created();
     let mut stage = Stage::of(created.clone());
     let mut slow = Slow::new(&created);
-    let mut asked = Vec::new();
+    let mut request = Vec::new();
     let mut counts = [0; 3];
     for (at, step) in steps.iter().enumerate() {
         let wrong = |why: String| format!("step {at}, {step:?}: {why}");
         let Some(command) = step.command(&mut stage) else { continue };
         let reasons = slow.reasons(&command, stage.now);
-        let decision = stage.ask(command.clone());
+        let decision = stage.submit(command.clone());
         counts[match &decision {
             Decision::Do(_) => 0,
             Decision::Refuse(_) => 1,
@@ -87,14 +87,14 @@ fn run_case(facts: &story::Facts, steps: &[Step]) -> Result<[u64; 3], String> {
         if live != model {
             return Err(wrong(format!("{decision:?} led to\n{live:#?}\ninstead of\n{model:#?}")));
         }
-        asked.push((command, stage.now));
+        request.push((command, stage.now));
     }
     let second = second_reading(&stage.journal, &stage.show);
     if !second.is_empty() {
         return Err(format!("the bookkeeping of `marquee verify` disagrees: {second:?}"));
     }
     folds_to_the_live_state(&stage)?;
-    the_same_again(created, &asked, &stage.journal)?;
+    the_same_again(created, &request, &stage.journal)?;
     Ok(counts)
 }
 
@@ -124,13 +124,13 @@ fn folds_to_the_live_state(stage: &Stage) -> Result<(), String> {
 /// Only the commands and their times may determine the journal.
 fn the_same_again(
     facts: Created,
-    asked: &[(CommandRequest, Timestamp)],
+    request: &[(CommandRequest, Timestamp)],
     journal: &[Vec<CommandRecord>],
 ) -> Result<(), String> {
     let mut stage = Stage::of(facts);
-    for (asked, now) in asked {
+    for (request, now) in request {
         stage.now = *now;
-        stage.ask(asked.clone());
+        stage.submit(request.clone());
     }
     let bytes =
         |journal: &[Vec<CommandRecord>]| journal.iter().map(|groups| encode(groups)).collect::<Vec<_>>();

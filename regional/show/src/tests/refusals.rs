@@ -60,9 +60,9 @@ fn story() -> Vec<Refusal> {
     no(ids(stage.reserve(ada, &["Z9"])));
     no(ids(stage.reserve(ada, &["A3", "A3"])));
     let dog = vec![("A3".to_owned(), Some("dog".to_owned()))];
-    no(ids(stage.wish(Wanted::new(Wish::Seats(dog)))));
+    no(ids(stage.reserve_with(Wanted::new(SeatSelection::Seats(dog)))));
     no(ids(stage.reserve(ada, &["A2"])));
-    no(ids(stage.wish(Wanted::best(9))));
+    no(ids(stage.reserve_with(Wanted::best(9))));
     no(ids(stage.reserve(ada, &["A3", "A4"])));
 
     let id = stage.reserve(ada, &["B1"]).unwrap();
@@ -72,7 +72,7 @@ fn story() -> Vec<Refusal> {
     let mut pay = |method| {
         let command = StartPayment { id: unpaid, reservation: id, method, token: None, chance: 9 };
         let command = Command::StartPayment(command);
-        refused(stage.ask(CommandRequest { command, by: Some(ada), key: None, trace: None, from: None }))
+        refused(stage.submit(CommandRequest { command, by: Some(ada), key: None, trace: None, from: None }))
     };
     no(pay(Method::Card));
     no(pay(Method::Cash));
@@ -82,7 +82,7 @@ fn story() -> Vec<Refusal> {
     no(stage.start_payment(id, Method::Card).map(|_| ()));
     let back = |stage: &mut Stage, payment, amount| {
         let id = stage.refund_id();
-        refused(stage.tell(Command::Refund(NewRefund { id, payment, amount, reason: "x".into() })))
+        refused(stage.execute(Command::Refund(NewRefund { id, payment, amount, reason: "x".into() })))
     };
     no(back(&mut stage, payment, Some(9_999)));
     let unknown_id = ReservationId::new(show, stage.now, 1);
@@ -92,7 +92,7 @@ fn story() -> Vec<Refusal> {
 
     let scan = |stage: &mut Stage, ticket, nonce: &str| {
         let scan = CheckIn { ticket, nonce: nonce.into(), at: None, force: false };
-        refused(stage.tell(Command::CheckIn(scan)))
+        refused(stage.execute(Command::CheckIn(scan)))
     };
     let forged = TicketId::new(show, stage.now, 1);
     no(scan(&mut stage, forged, "1"));
@@ -113,8 +113,8 @@ fn story() -> Vec<Refusal> {
     let names: Vec<UserId> = (0..9).map(|_| UserId::new()).collect();
     for name in &names {
         let origin = Some(Origin(7));
-        let wish = Wanted { customer: Some(*name), origin, ..Wanted::seats(&["A3"]) };
-        let id = stage.wish(wish).unwrap();
+        let wanted = Wanted { customer: Some(*name), origin, ..Wanted::seats(&["A3"]) };
+        let id = stage.reserve_with(wanted).unwrap();
         stage.start_payment(id, Method::Cash).unwrap();
         // Staff cancel the reservation, so that the seat is free for the next customer.
         stage.cancel(id, None, true).unwrap();
@@ -131,14 +131,14 @@ fn story() -> Vec<Refusal> {
         ..Wanted::seats(&[seat])
     };
     for seat in &seats[..10] {
-        crowded.wish(from(seat)).unwrap();
+        crowded.reserve_with(from(seat)).unwrap();
     }
-    no(ids(crowded.wish(from(&seats[10]))));
+    no(ids(crowded.reserve_with(from(&seats[10]))));
 
     let key = |body| Some(Key { id: [1; 16], body: [body; 16] });
     let keyed = |stage: &mut Stage, body| {
         let block = Command::Block { seats: vec!["A4".into()], reason: "x".into() };
-        refused(stage.ask(CommandRequest {
+        refused(stage.submit(CommandRequest {
             command: block,
             by: None,
             key: key(body),

@@ -12,11 +12,11 @@ fn reservation_ids_are_unique() {
         customer: Some(UserId::new()),
         contact: None,
         details: None,
-        wish: Wish::Seats(vec![(seat.to_owned(), None)]),
+        selection: SeatSelection::Seats(vec![(seat.to_owned(), None)]),
         origin: None,
         by_staff: false,
     };
-    assert!(matches!(stage.tell(Command::Reserve(again("A4"))), Decision::Refuse(Refusal::WrongState(_))));
+    assert!(matches!(stage.execute(Command::Reserve(again("A4"))), Decision::Refuse(Refusal::WrongState(_))));
     assert_eq!(stage.seat("A4"), SeatStatus::Free);
     let taken = Event::Reserved {
         reservation: first,
@@ -42,9 +42,9 @@ fn a_charge_without_a_journal_entry_is_refunded_once() {
     let stray = PaymentId::new(stage.show.id(), stage.now, 7);
     let (returned, other) = (stage.refund_id(), stage.refund_id());
     let back = |payment, refund| Command::ReturnStray { payment, refund, amount: 700 };
-    assert!(matches!(stage.tell(back(paid, returned)), Decision::Already), "the journal has this payment");
-    assert!(matches!(stage.tell(back(stray, returned)), Decision::Do(_)));
-    assert!(matches!(stage.tell(back(stray, other)), Decision::Already));
+    assert!(matches!(stage.execute(back(paid, returned)), Decision::Already), "the journal has this payment");
+    assert!(matches!(stage.execute(back(stray, returned)), Decision::Do(_)));
+    assert!(matches!(stage.execute(back(stray, other)), Decision::Already));
     assert!(stage.show.strays.contains(&stray));
     let again = Event::StrayReturned { payment: stray, refund: other, amount: 700 };
     let group =
@@ -71,17 +71,17 @@ fn invalid_seat_requests_get_specific_refusals() {
     assert_eq!(stage.reserve(ada, &["A3", "A3"]).unwrap_err(), Refusal::DuplicateSeat("A3".into()));
     let id = ReservationId::new(stage.show.plan.facts.show, stage.now, 1);
     let seats = vec![("A3".to_owned(), Some("dog".to_owned()))];
-    let wish = Reserve {
+    let reserve = Reserve {
         id,
         reference: "R".into(),
         customer: Some(ada),
         contact: None,
         details: None,
-        wish: Wish::Seats(seats),
+        selection: SeatSelection::Seats(seats),
         origin: None,
         by_staff: false,
     };
-    let refusal = refused(stage.tell(Command::Reserve(wish))).unwrap_err();
+    let refusal = refused(stage.execute(Command::Reserve(reserve))).unwrap_err();
     assert!(matches!(refusal, Refusal::UnknownCategory { .. }));
     assert_eq!(stage.show.seq, 1, "the journal did not change");
 }
@@ -261,7 +261,7 @@ fn refunds_never_exceed_what_was_paid() {
     let (id, payment) = stage.buy(UserId::new(), &["A3", "A4"]);
     let mut back = |amount| {
         let id = stage.refund_id();
-        refused(stage.tell(Command::Refund(NewRefund { id, payment, amount, reason: "x".into() })))
+        refused(stage.execute(Command::Refund(NewRefund { id, payment, amount, reason: "x".into() })))
     };
     back(Some(500)).unwrap();
     assert_eq!(back(Some(1501)).unwrap_err(), Refusal::RefundTooLarge { remainder: 1500 });
@@ -281,17 +281,17 @@ fn a_failed_refund_is_owed_until_staff_refund_manually() {
     };
     let manually = |stage: &mut Stage, amount| {
         let refund = ManualRefund { payment, amount, reason: "bank transfer".into() };
-        refused(stage.tell(Command::RefundManually(refund)))
+        refused(stage.execute(Command::RefundManually(refund)))
     };
     stage.cancel(id, Some(&["A4"]), false).unwrap();
     let refund = stage.show.refunds.keys().next().unwrap();
-    stage.tell(Command::SettleRefund { refund, failed: None });
+    stage.execute(Command::SettleRefund { refund, failed: None });
     assert!(matches!(manually(&mut stage, None), Err(Refusal::WrongState(_))), "nothing is owed");
     // The card was closed, and the bank returned the money days later.
-    stage.tell(Command::SettleRefund { refund, failed: Some("expired_or_canceled_card".into()) });
+    stage.execute(Command::SettleRefund { refund, failed: Some("expired_or_canceled_card".into()) });
     assert_eq!(books(&stage), (0, 1000, 1000));
     assert_eq!(stage.show.payments[&payment].failure(), Some("expired_or_canceled_card"));
-    assert_eq!(stage.tell(Command::SettleRefund { refund, failed: None }), Decision::Already);
+    assert_eq!(stage.execute(Command::SettleRefund { refund, failed: None }), Decision::Already);
 
     assert_eq!(manually(&mut stage, Some(1001)), Err(Refusal::RefundTooLarge { remainder: 1000 }));
     manually(&mut stage, Some(400)).unwrap();
@@ -302,7 +302,7 @@ fn a_failed_refund_is_owed_until_staff_refund_manually() {
     // Another refund by the provider settles the debt too.
     let again = stage.refund_id();
     let back = NewRefund { id: again, payment, amount: None, reason: "to the new card".into() };
-    refused(stage.tell(Command::Refund(back))).unwrap();
+    refused(stage.execute(Command::Refund(back))).unwrap();
     assert_eq!(books(&stage), (2000, 0, 0));
     let payment = &stage.show.payments[&payment];
     assert_eq!((payment.refunded_by_provider(), payment.failure()), (1600, None));
@@ -320,11 +320,11 @@ fn refunding_a_second_payment_keeps_the_tickets_of_the_first() {
     // The first payment succeeded after all. Its refund begins, but the provider refuses it.
     stage.settle(slow, Outcome::Completed);
     let refund = stage.show.refunds.keys().next().unwrap();
-    stage.tell(Command::SettleRefund { refund, failed: Some("no".into()) });
+    stage.execute(Command::SettleRefund { refund, failed: Some("no".into()) });
     assert_eq!(stage.show.payments[&slow].owed(), 1000);
     let again = stage.refund_id();
     let back = NewRefund { id: again, payment: slow, amount: None, reason: "twice".into() };
-    refused(stage.tell(Command::Refund(back))).unwrap();
+    refused(stage.execute(Command::Refund(back))).unwrap();
     assert_eq!((stage.reservation(id).status, stage.seat("A3")), (ReservationStatus::Paid, SeatStatus::Sold));
     assert_eq!(stage.reservation(id).tickets[0].status, TicketStatus::Valid);
     // Canceling refunds the other payment.
@@ -400,7 +400,7 @@ fn a_ticket_admits_once() {
     let tickets: Vec<_> = stage.show.reservations.get(&id).unwrap().tickets().map(|t| t.id).collect();
     let mut scan = |ticket, nonce: &str, force| {
         let nonce = nonce.to_owned();
-        stage.tell(Command::CheckIn(CheckIn { ticket, nonce, at: None, force }))
+        stage.execute(Command::CheckIn(CheckIn { ticket, nonce, at: None, force }))
     };
     assert!(matches!(scan(tickets[0], "1", false), Decision::Do(_)));
     assert_eq!(scan(tickets[0], "1", false), Decision::Already);
@@ -418,7 +418,7 @@ fn a_canceled_ticket_does_not_admit() {
     let ticket = stage.ticket(id);
     stage.cancel(id, None, false).unwrap();
     let scan = CheckIn { ticket, nonce: "1".into(), at: None, force: false };
-    assert_eq!(stage.tell(Command::CheckIn(scan)), Decision::Refuse(Refusal::TicketCanceled));
+    assert_eq!(stage.execute(Command::CheckIn(scan)), Decision::Refuse(Refusal::TicketCanceled));
 }
 
 #[test]
@@ -428,7 +428,7 @@ fn seats_change_in_one_step_and_the_deadline_stays() {
     let deadline = stage.reservation(id).expires_at;
     stage.pass(60);
     let seats = ["A4", "B1"].map(|s| (s.to_owned(), None)).to_vec();
-    refused(stage.tell(Command::ChangeSeats(ChangeSeats { reservation: id, seats, by_staff: false })))
+    refused(stage.execute(Command::ChangeSeats(ChangeSeats { reservation: id, seats, by_staff: false })))
         .unwrap();
     assert_eq!(
         (stage.seat("A3"), stage.seat("A4"), stage.seat("B1")),
@@ -441,7 +441,7 @@ fn seats_change_in_one_step_and_the_deadline_stays() {
 #[test]
 fn an_idempotency_key_applies_to_one_command_for_a_day() {
     let mut stage = Stage::new();
-    let asked = |stage: &mut Stage, seat: &str, body: u8| {
+    let request = |stage: &mut Stage, seat: &str, body: u8| {
         let id = ReservationId::new(stage.show.plan.facts.show, stage.now, stage.chance());
         let seats = vec![(seat.to_owned(), None)];
         let command = Command::Reserve(Reserve {
@@ -450,20 +450,20 @@ fn an_idempotency_key_applies_to_one_command_for_a_day() {
             customer: None,
             contact: None,
             details: None,
-            wish: Wish::Seats(seats),
+            selection: SeatSelection::Seats(seats),
             origin: None,
             by_staff: false,
         });
         let key = Some(Key { id: [7; 16], body: [body; 16] });
-        stage.ask(CommandRequest { command, by: None, key, trace: None, from: None })
+        stage.submit(CommandRequest { command, by: None, key, trace: None, from: None })
     };
-    assert!(matches!(asked(&mut stage, "A3", 1), Decision::Do(_)));
-    assert_eq!(asked(&mut stage, "A3", 1), Decision::Repeat { seq: 2, index: 0 });
-    assert_eq!(asked(&mut stage, "A4", 2), Decision::Refuse(Refusal::KeyReused));
+    assert!(matches!(request(&mut stage, "A3", 1), Decision::Do(_)));
+    assert_eq!(request(&mut stage, "A3", 1), Decision::Repeat { seq: 2, index: 0 });
+    assert_eq!(request(&mut stage, "A4", 2), Decision::Refuse(Refusal::KeyReused));
     stage.now += SignedDuration::from_hours(23);
-    assert!(matches!(asked(&mut stage, "A3", 1), Decision::Repeat { .. }));
+    assert!(matches!(request(&mut stage, "A3", 1), Decision::Repeat { .. }));
     stage.now += SignedDuration::from_mins(59);
-    assert!(matches!(asked(&mut stage, "A3", 1), Decision::Repeat { .. }));
+    assert!(matches!(request(&mut stage, "A3", 1), Decision::Repeat { .. }));
 }
 
 /// A hall with `rows` rows of `seats` standard seats each.
@@ -541,7 +541,7 @@ fn seat_labels_separate_row_and_number() {
 }
 
 fn best(stage: &mut Stage, count: usize, kind: Option<SeatType>) -> Result<Vec<String>, Refusal> {
-    let id = stage.wish(Wanted::new(Wish::Best { count, kind, category: None }))?;
+    let id = stage.reserve_with(Wanted::new(SeatSelection::Best { count, kind, category: None }))?;
     let plan = stage.show.plan.clone();
     Ok(stage.reservation(id).seats.iter().map(|line| plan.place(line.seat).name.to_owned()).collect())
 }
@@ -587,7 +587,7 @@ fn a_best_seat_request_is_refused_only_if_too_few_seats_are_free() {
         for turn in 0..600_usize {
             let free = stage.show.counts()[0];
             let count = 1 + (turn * 7 + turn / 5) % 9;
-            match stage.wish(Wanted::best(count)) {
+            match stage.reserve_with(Wanted::best(count)) {
                 Ok(id) => held.push(id),
                 Err(Refusal::NotEnoughSeats { free: reported_free }) => {
                     assert!(reported_free == free && free < count, "turn {turn}: {count} of {free}");
@@ -655,14 +655,14 @@ fn blocked_seats_are_off_sale_until_unblocked() {
     let block = |seats: &[&str]| Command::Block { seats: names(seats), reason: "broken".into() };
     stage.reserve(UserId::new(), &["A3"]).unwrap();
     assert_eq!(
-        refused(stage.tell(block(&["A3", "A4"]))).unwrap_err(),
+        refused(stage.execute(block(&["A3", "A4"]))).unwrap_err(),
         Refusal::SeatsUnavailable(vec!["A3".into()])
     );
-    refused(stage.tell(block(&["A4"]))).unwrap();
-    assert_eq!(stage.tell(block(&["A4"])), Decision::Already);
+    refused(stage.execute(block(&["A4"]))).unwrap();
+    assert_eq!(stage.execute(block(&["A4"])), Decision::Already);
     assert_eq!(stage.seat("A4"), SeatStatus::Blocked);
     assert!(stage.reserve(UserId::new(), &["A4"]).is_err());
-    refused(stage.tell(Command::Unblock { seats: names(&["A4"]) })).unwrap();
+    refused(stage.execute(Command::Unblock { seats: names(&["A4"]) })).unwrap();
     stage.reserve(UserId::new(), &["A4"]).unwrap();
 }
 
@@ -672,12 +672,12 @@ fn a_show_can_be_rescheduled_until_it_begins() {
     let change =
         |starts_at| Command::ChangeShow(ChangeShow { starts_at: Some(starts_at), ..ChangeShow::default() });
     let later = start() + SignedDuration::from_hours(48);
-    refused(stage.tell(change(later))).unwrap();
-    assert_eq!(stage.tell(change(later)), Decision::Already);
+    refused(stage.execute(change(later))).unwrap();
+    assert_eq!(stage.execute(change(later)), Decision::Already);
     stage.now = start() + SignedDuration::from_hours(47);
     stage.reserve(UserId::new(), &["A3"]).unwrap();
     stage.now = later;
-    assert!(refused(stage.tell(change(later + SignedDuration::from_hours(1)))).is_err());
+    assert!(refused(stage.execute(change(later + SignedDuration::from_hours(1)))).is_err());
 }
 
 #[test]
@@ -689,10 +689,10 @@ fn a_canceled_show_refunds_all_orders_in_batches() {
     let payment = stage.start_payment(open, Method::Card).unwrap();
     let rest = |stage: &mut Stage| {
         let chance = stage.chance();
-        stage.tell(Command::CancelRest { limit: 3, chance })
+        stage.execute(Command::CancelRest { limit: 3, chance })
     };
     assert!(matches!(rest(&mut stage), Decision::Refuse(_)));
-    refused(stage.tell(Command::CancelShow { reason: "no power".into() })).unwrap();
+    refused(stage.execute(Command::CancelShow { reason: "no power".into() })).unwrap();
     assert!(matches!(stage.reserve(UserId::new(), &["B4"]).unwrap_err(), Refusal::NotOnSale(_)));
     rest(&mut stage);
     rest(&mut stage);
@@ -711,8 +711,8 @@ fn a_canceled_show_refunds_all_orders_in_batches() {
 }
 
 /// Sends a command as this user.
-fn ask_by(stage: &mut Stage, by: UserId, command: Command) -> Result<(), Refusal> {
-    refused(stage.ask(CommandRequest { command, by: Some(by), key: None, trace: None, from: None }))
+fn submit_as(stage: &mut Stage, by: UserId, command: Command) -> Result<(), Refusal> {
+    refused(stage.submit(CommandRequest { command, by: Some(by), key: None, trace: None, from: None }))
 }
 
 /// An employee buys a ticket, sees the film and tries to get the money back, or pays with money that no drawer has.
@@ -724,41 +724,41 @@ fn staff_are_ordinary_customers_in_their_own_orders() {
     let (id, chance) = (PaymentId::new(stage.show.id(), stage.now, 1), 1);
     let cash = StartPayment { id, reservation: held, method: Method::Cash, token: None, chance };
     let cash = Command::StartPayment(cash);
-    assert_eq!(ask_by(&mut stage, bob, cash.clone()).unwrap_err(), Refusal::OwnOrder);
-    ask_by(&mut stage, colleague, cash).unwrap();
+    assert_eq!(submit_as(&mut stage, bob, cash.clone()).unwrap_err(), Refusal::OwnOrder);
+    submit_as(&mut stage, colleague, cash).unwrap();
 
     let (bought, payment) = stage.buy(bob, &["B1"]);
     let ticket = stage.ticket(bought);
-    stage.tell(Command::CheckIn(CheckIn { ticket, nonce: "1".into(), at: None, force: false }));
+    stage.execute(Command::CheckIn(CheckIn { ticket, nonce: "1".into(), at: None, force: false }));
     let refund = stage.refund_id();
     let cancel = Cancel { reservation: bought, seats: None, by_staff: true, refund };
     let used = Refusal::WrongState("a ticket of it was used");
-    assert_eq!(ask_by(&mut stage, bob, Command::Cancel(cancel.clone())).unwrap_err(), used);
+    assert_eq!(submit_as(&mut stage, bob, Command::Cancel(cancel.clone())).unwrap_err(), used);
     let undo = UndoScan { ticket, nonce: "2".into(), reason: "not me".into() };
-    assert_eq!(ask_by(&mut stage, bob, Command::UndoScan(undo)).unwrap_err(), Refusal::OwnOrder);
+    assert_eq!(submit_as(&mut stage, bob, Command::UndoScan(undo)).unwrap_err(), Refusal::OwnOrder);
     let back = NewRefund { id: refund, payment, amount: None, reason: "bad film".into() };
-    assert_eq!(ask_by(&mut stage, bob, Command::Refund(back)).unwrap_err(), Refusal::OwnOrder);
+    assert_eq!(submit_as(&mut stage, bob, Command::Refund(back)).unwrap_err(), Refusal::OwnOrder);
 
     // The limits and the refund tiers apply as well.
     let seats = ["A1", "A2", "A4", "B2", "B3", "B4"].map(|seat| (seat.to_owned(), None)).to_vec();
-    let wish = Reserve {
+    let reserve = Reserve {
         id: ReservationId::new(stage.show.id(), stage.now, 5),
         reference: "R".into(),
         customer: Some(bob),
         contact: None,
         details: None,
-        wish: Wish::Seats(seats),
+        selection: SeatSelection::Seats(seats),
         origin: None,
         by_staff: true,
     };
     let limit = Refusal::SeatLimit { limit: 6 };
-    assert_eq!(ask_by(&mut stage, bob, Command::Reserve(wish.clone())).unwrap_err(), limit);
+    assert_eq!(submit_as(&mut stage, bob, Command::Reserve(reserve.clone())).unwrap_err(), limit);
     stage.now = stage.show.starts_at - SignedDuration::from_secs(60);
     let late = Cancel { reservation: held, ..cancel.clone() };
-    assert_eq!(ask_by(&mut stage, bob, Command::Cancel(late)).unwrap_err(), Refusal::RefundWindowClosed);
+    assert_eq!(submit_as(&mut stage, bob, Command::Cancel(late)).unwrap_err(), Refusal::RefundWindowClosed);
     // A colleague may do all that, and the journal records the state before.
-    ask_by(&mut stage, colleague, Command::Reserve(wish)).unwrap();
-    ask_by(&mut stage, colleague, Command::Cancel(cancel)).unwrap();
+    submit_as(&mut stage, colleague, Command::Reserve(reserve)).unwrap();
+    submit_as(&mut stage, colleague, Command::Cancel(cancel)).unwrap();
     let last = &stage.journal.last().unwrap()[0];
     assert!(last.by == Some(colleague) && last.events[0].is_audited(), "{last:?}");
     assert!(matches!(&last.events[0], Event::Canceled(Cancellation { was: Some(_), .. })), "{last:?}");
@@ -774,7 +774,7 @@ fn a_change_of_seats_is_audited_unless_the_customer_made_it() {
     {
         let seats = vec![(seat.to_owned(), None)];
         let change = ChangeSeats { reservation, seats, by_staff };
-        ask_by(&mut stage, by, Command::ChangeSeats(change)).unwrap();
+        submit_as(&mut stage, by, Command::ChangeSeats(change)).unwrap();
         let event = &stage.journal.last().unwrap()[0].events[0];
         let Event::SeatsChanged { was, .. } = event else { panic!("{event:?}") };
         assert_eq!((was, event.is_audited()), (&expected, expected.is_some()));
@@ -788,7 +788,7 @@ fn an_order_without_a_price_needs_no_token() {
     let pay = |stage: &mut Stage, reservation, method| {
         let (id, chance) = (PaymentId::new(stage.show.id(), stage.now, stage.chance()), stage.chance());
         let command = StartPayment { id, reservation, method, token: None, chance };
-        refused(stage.tell(Command::StartPayment(command)))
+        refused(stage.execute(Command::StartPayment(command)))
     };
     assert_eq!(pay(&mut stage, held, Method::Online).unwrap_err(), Refusal::NoToken);
     let mut facts = facts();
@@ -810,7 +810,7 @@ fn a_mistaken_scan_can_be_undone_and_visitors_may_return_if_the_show_allows_it()
     let mut scan = |stage: &mut Stage, purpose| {
         nonce += 1;
         let nonce = nonce.to_string();
-        refused(stage.tell(match purpose {
+        refused(stage.execute(match purpose {
             ScanPurpose::Entry => Command::CheckIn(CheckIn { ticket, nonce, at: None, force: false }),
             ScanPurpose::Exit => Command::Exit(Exit { ticket, nonce, at: None }),
             ScanPurpose::Undo => Command::UndoScan(UndoScan { ticket, nonce, reason: "wrong person".into() }),
@@ -843,9 +843,9 @@ fn a_mistaken_scan_can_be_undone_and_visitors_may_return_if_the_show_allows_it()
     let mut strict = Stage::new();
     let (bought, _) = strict.buy(UserId::new(), &["A3"]);
     let ticket = strict.ticket(bought);
-    strict.tell(Command::CheckIn(CheckIn { ticket, nonce: "1".into(), at: None, force: false }));
+    strict.execute(Command::CheckIn(CheckIn { ticket, nonce: "1".into(), at: None, force: false }));
     let exit = Exit { ticket, nonce: "2".into(), at: None };
-    assert!(matches!(refused(strict.tell(Command::Exit(exit))), Err(Refusal::WrongState(_))));
+    assert!(matches!(refused(strict.execute(Command::Exit(exit))), Err(Refusal::WrongState(_))));
 }
 
 #[test]
@@ -864,7 +864,7 @@ fn a_scanners_clock_cannot_admit_before_the_sale_or_in_the_future() {
     ];
     for (ticket, (reported, expected)) in tickets.into_iter().zip(cases) {
         let nonce = ticket.to_string();
-        stage.tell(Command::CheckIn(CheckIn { ticket, nonce, at: Some(reported), force: false }));
+        stage.execute(Command::CheckIn(CheckIn { ticket, nonce, at: Some(reported), force: false }));
         let (_, ticket) = stage.show.ticket(ticket).unwrap();
         let admission = stage.show.admission(&ticket).unwrap();
         assert_eq!((admission.at.time(), admission.recorded_at.time()), (expected, now), "{reported}");

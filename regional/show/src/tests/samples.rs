@@ -202,20 +202,20 @@ fn write_sample() {
     let people: Vec<UserId> = (0..5).map(|_| UserId::new()).collect();
     let (bought, _) = stage.buy(people[0], &["A3", "A4"]);
     let ticket = stage.ticket(bought);
-    stage.tell(Command::CheckIn(CheckIn { ticket, nonce: "n".into(), at: None, force: false }));
+    stage.execute(Command::CheckIn(CheckIn { ticket, nonce: "n".into(), at: None, force: false }));
     let (canceled, _) = stage.buy(people[1], &["B1"]);
     stage.cancel(canceled, None, false).unwrap();
     let back = stage.show.refunds.keys().next().unwrap();
-    stage.tell(Command::SettleRefund { refund: back, failed: None });
+    stage.execute(Command::SettleRefund { refund: back, failed: None });
     let (_, payment) = stage.buy(people[2], &["B2"]);
     let id = stage.refund_id();
-    stage.tell(Command::Refund(NewRefund { id, payment, amount: Some(1), reason: "x".into() }));
-    stage.tell(Command::SettleRefund { refund: id, failed: Some("no".into()) });
+    stage.execute(Command::Refund(NewRefund { id, payment, amount: Some(1), reason: "x".into() }));
+    stage.execute(Command::SettleRefund { refund: id, failed: Some("no".into()) });
     let id = stage.refund_id();
-    stage.tell(Command::Refund(NewRefund { id, payment, amount: None, reason: "x".into() }));
+    stage.execute(Command::Refund(NewRefund { id, payment, amount: None, reason: "x".into() }));
     let changed = stage.reserve(people[3], &["B3"]).unwrap();
     let seats = vec![("B4".to_owned(), None)];
-    stage.tell(Command::ChangeSeats(ChangeSeats { reservation: changed, seats, by_staff: false }));
+    stage.execute(Command::ChangeSeats(ChangeSeats { reservation: changed, seats, by_staff: false }));
     let late = stage.reserve(people[4], &["B1"]).unwrap();
     let payment = stage.start_payment(late, Method::Online).unwrap();
     stage.settle(payment, Outcome::Pending);
@@ -230,15 +230,15 @@ fn write_sample() {
     stage.pass(700);
     stage.settle(payment, Outcome::Completed);
     let seats = vec!["B4".to_owned()];
-    stage.tell(Command::Block { seats: seats.clone(), reason: "broken".into() });
-    stage.tell(Command::Unblock { seats });
+    stage.execute(Command::Block { seats: seats.clone(), reason: "broken".into() });
+    stage.execute(Command::Unblock { seats });
     let starts_at = Some(start() + SignedDuration::from_hours(30));
-    stage.tell(Command::ChangeShow(ChangeShow {
+    stage.execute(Command::ChangeShow(ChangeShow {
         starts_at,
         on_sale_at: Some(None),
         ..ChangeShow::default()
     }));
-    stage.tell(Command::CancelShow { reason: "no power".into() });
+    stage.execute(Command::CancelShow { reason: "no power".into() });
     write(&stage, &path);
     write(&limits(), &format!("{path}.limits"));
     write(&sealed(), &format!("{path}.sealed"));
@@ -250,7 +250,7 @@ fn write_sample() {
 fn corrections() -> Stage {
     let mut stage = Stage::new();
     let (reservation, _) = stage.buy(UserId::new(), &["A3", "A4"]);
-    stage.tell(Command::CorrectFacts(CorrectableFacts {
+    stage.execute(Command::CorrectFacts(CorrectableFacts {
         title: Some("The Wizard of Oz (restored)".into()),
         runtime_min: Some(112),
         time_zone: Some("Europe/Paris".into()),
@@ -259,7 +259,11 @@ fn corrections() -> Stage {
     let mut prices = facts().prices;
     prices[0].amount = 1_200;
     let (prices, max_seats_per_customer) = (Some(prices), Some(None));
-    stage.tell(Command::ChangeShow(ChangeShow { prices, max_seats_per_customer, ..ChangeShow::default() }));
+    stage.execute(Command::ChangeShow(ChangeShow {
+        prices,
+        max_seats_per_customer,
+        ..ChangeShow::default()
+    }));
     let moves = vec![("A3".into(), "B1".into())];
     let (reason, chance) = ("broken".into(), stage.chance());
     stage.tell(Command::MoveSeats(MoveSeats {
@@ -271,7 +275,7 @@ fn corrections() -> Stage {
         chance,
     }));
     let contact = Some(Contact::new([3; 6], b"new"));
-    stage.tell(Command::RequestConfirmation { reservation, contact });
+    stage.execute(Command::RequestConfirmation { reservation, contact });
     stage
 }
 
@@ -279,9 +283,9 @@ fn owed() -> Stage {
     let mut stage = Stage::new();
     let (_, payment) = stage.buy(UserId::new(), &["B2"]);
     let id = stage.refund_id();
-    stage.tell(Command::Refund(NewRefund { id, payment, amount: Some(1), reason: "x".into() }));
-    stage.tell(Command::SettleRefund { refund: id, failed: Some("no".into()) });
-    stage.tell(Command::RefundManually(ManualRefund { payment, amount: None, reason: "cash".into() }));
+    stage.execute(Command::Refund(NewRefund { id, payment, amount: Some(1), reason: "x".into() }));
+    stage.execute(Command::SettleRefund { refund: id, failed: Some("no".into()) });
+    stage.execute(Command::RefundManually(ManualRefund { payment, amount: None, reason: "cash".into() }));
     stage
 }
 
@@ -291,18 +295,18 @@ fn door() -> Stage {
     let order = stage.reserve(UserId::new(), &["B1", "B2"]).unwrap();
     let seats = ["B2", "B3"].map(|name| (name.to_owned(), None)).into();
     let change = Command::ChangeSeats(ChangeSeats { reservation: order, seats, by_staff: true });
-    stage.ask(CommandRequest { command: change, by: staff, key: None, trace: None, from: None });
+    stage.submit(CommandRequest { command: change, by: staff, key: None, trace: None, from: None });
     let payment = stage.start_payment(order, Method::Card).unwrap();
     stage.settle(payment, Outcome::Completed);
     let tickets: Vec<TicketId> =
         stage.show.reservations.get(&order).unwrap().tickets().map(|ticket| ticket.id).collect();
     let [ticket, mistaken] = tickets[..] else { panic!("two") };
     let enter = |ticket, nonce: &str| CheckIn { ticket, nonce: nonce.into(), at: None, force: false };
-    stage.tell(Command::CheckIn(enter(ticket, "in")));
-    stage.tell(Command::Exit(Exit { ticket, nonce: "out".into(), at: None }));
-    stage.tell(Command::CheckIn(enter(mistaken, "mistake")));
+    stage.execute(Command::CheckIn(enter(ticket, "in")));
+    stage.execute(Command::Exit(Exit { ticket, nonce: "out".into(), at: None }));
+    stage.execute(Command::CheckIn(enter(mistaken, "mistake")));
     let (nonce, reason) = ("undo".into(), "wrong hall".into());
-    stage.tell(Command::UndoScan(UndoScan { ticket: mistaken, nonce, reason }));
+    stage.execute(Command::UndoScan(UndoScan { ticket: mistaken, nonce, reason }));
     stage
 }
 
@@ -315,7 +319,7 @@ fn sealed() -> Stage {
         ("B3", Some(Contact::new([2; 6], b""))),
         ("B4", None),
     ] {
-        stage.wish(wanted(seat, contact)).unwrap();
+        stage.reserve_with(wanted(seat, contact)).unwrap();
     }
     stage
 }
@@ -335,13 +339,13 @@ fn limits() -> Stage {
         origin: Some(Origin(7)),
         ..Wanted::seats(names)
     };
-    stage.wish(own(&["B4"])).unwrap();
+    stage.reserve_with(own(&["B4"])).unwrap();
     stage.pass(601);
-    stage.wish(own(&["B4"])).unwrap();
+    stage.reserve_with(own(&["B4"])).unwrap();
     let group = Wanted { staff: Some(staff), ..Wanted::seats(&["A1", "A2", "A3", "A4", "B1", "B2"]) };
-    let group = stage.wish(Wanted { customer: Some(customer), ..group }).unwrap();
+    let group = stage.reserve_with(Wanted { customer: Some(customer), ..group }).unwrap();
     let seats = ["A1", "A2", "A3", "A4", "B1", "B2", "B3"].map(|name| (name.to_owned(), None)).into();
     let change = Command::ChangeSeats(ChangeSeats { reservation: group, seats, by_staff: true });
-    stage.ask(CommandRequest { command: change, by: Some(staff), key: None, trace: None, from: None });
+    stage.submit(CommandRequest { command: change, by: Some(staff), key: None, trace: None, from: None });
     stage
 }

@@ -27,7 +27,7 @@ use self::client::Client;
 pub use self::config::{Account, StripeConfig};
 use self::objects::{Created, Intent, List, Refund, Session};
 use super::provider::Sale;
-use super::{Changes, HOSTED_PAGE, Means, Provider, Target};
+use super::{Changes, ChargeOptions, HOSTED_PAGE, Provider, Target};
 
 /// The JSON pointer to the payment's id in a webhook.
 pub const PAYMENT_IN_EVENT: &str = "/data/object/metadata/marquee_payment";
@@ -71,14 +71,18 @@ impl Stripe {
     }
 
     /// Creates the payment at Stripe without moving money, and returns its reference.
-    pub(super) async fn prepare(&self, sale: &Sale, means: Means<'_>) -> Result<String, ProviderError> {
+    pub(super) async fn prepare(
+        &self,
+        sale: &Sale,
+        options: ChargeOptions<'_>,
+    ) -> Result<String, ProviderError> {
         let account = self.config.account_of(sale.cinema);
         let account = account.ok_or_else(|| ProviderError::Refused("cinema_has_no_account".into()))?;
         let (id, amount) = (sale.payment.to_string(), amounts::to_stripe(sale.amount)?.to_string());
         let currency = sale.amount.currency.as_str().to_ascii_lowercase();
         let mut form = vec![("metadata[marquee_payment]", &*id)];
-        let path = if means.token == HOSTED_PAGE {
-            let return_url = means.return_url.unwrap_or_default();
+        let path = if options.token == HOSTED_PAGE {
+            let return_url = options.return_url.unwrap_or_default();
             form.extend([
                 ("mode", "payment"),
                 ("line_items[0][quantity]", "1"),
@@ -97,7 +101,7 @@ impl Stripe {
             form.extend([
                 ("amount", &*amount),
                 ("currency", &currency),
-                ("payment_method", means.token),
+                ("payment_method", options.token),
                 ("allowed_payment_method_types[]", "card"),
             ]);
             "payment_intents"
@@ -190,13 +194,18 @@ impl Provider for Stripe {
         Some(self)
     }
 
-    async fn charge(&self, payment: Target<'_>, _: Money, means: Means<'_>) -> Result<Charge, ProviderError> {
+    async fn charge(
+        &self,
+        payment: Target<'_>,
+        _: Money,
+        options: ChargeOptions<'_>,
+    ) -> Result<Charge, ProviderError> {
         let (client, intent) = match self.locate(payment)?.ok_or_else(not_at_stripe)? {
             (client, Object::Session(id)) => return find_session(client, id, payment.id).await,
             (client, Object::Intent(id)) => (client, id),
         };
         // Stripe charges a PaymentIntent at most once. With an idempotency key, it would replay a failure of its own.
-        let form = [("return_url", means.return_url.unwrap_or_default())];
+        let form = [("return_url", options.return_url.unwrap_or_default())];
         match client.post::<Intent>(&format!("payment_intents/{intent}/confirm"), None, &form).await {
             Ok(intent) => {
                 intent.charge(payment.id).ok_or_else(|| ProviderError::Unknown("not confirmed".into()))

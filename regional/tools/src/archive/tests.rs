@@ -5,14 +5,14 @@ use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
 use common::{PaymentId, ReservationId, UserId};
-use engine::host::{CommandResult, HostError};
+use engine::host::{CommandResult, LeaderError};
 use engine::journal::Journal;
 use futures::TryStreamExt;
 use jiff::SignedDuration;
 use raft::client::ShowRecord;
 use regional::testing::{TestRegion, region};
 use show::testing::facts;
-use show::{Command, CommandRecord, CommandRequest, Event, Method, Reserve, StartPayment, Wish};
+use show::{Command, CommandRecord, CommandRequest, Event, Method, Reserve, SeatSelection, StartPayment};
 use tokio_util::sync::CancellationToken;
 
 use super::file::Line;
@@ -77,18 +77,18 @@ impl Stage {
             token: None,
             chance: rand::random(),
         };
-        self.ask(id, Command::StartPayment(pay)).await.unwrap();
+        self.execute(id, Command::StartPayment(pay)).await.unwrap();
         (id, reservation)
     }
 
-    async fn ask(&self, show: ShowId, command: Command) -> Result<CommandResult, HostError> {
-        let asked = CommandRequest { command, by: None, key: None, trace: None, from: None };
-        self.region.app.engine.leaders.execute(show, asked).await.map(|(_, answer)| answer)
+    async fn execute(&self, show: ShowId, command: Command) -> Result<CommandResult, LeaderError> {
+        let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
+        self.region.app.engine.leaders.execute(show, request).await.map(|(_, answer)| answer)
     }
 
-    async fn reserve(&self, show: ShowId, seat: &str) -> Result<ReservationId, HostError> {
+    async fn reserve(&self, show: ShowId, seat: &str) -> Result<ReservationId, LeaderError> {
         let id = ReservationId::new(show, Timestamp::now(), rand::random());
-        let wish = Wish::Seats(vec![(seat.to_owned(), None)]);
+        let selection = SeatSelection::Seats(vec![(seat.to_owned(), None)]);
         let (reference, customer) = ("R".to_owned(), Some(UserId::new()));
         let reserve = Reserve {
             id,
@@ -96,11 +96,11 @@ impl Stage {
             customer,
             contact: None,
             details: None,
-            wish,
+            selection,
             origin: None,
             by_staff: false,
         };
-        match self.ask(show, Command::Reserve(reserve)).await? {
+        match self.execute(show, Command::Reserve(reserve)).await? {
             CommandResult::Done { .. } => Ok(id),
             other => panic!("{other:?}"),
         }
@@ -173,8 +173,8 @@ async fn a_show_is_archived_while_it_is_led_and_restored_with_the_same_hashes() 
     // The leader still has the show in memory, but cannot write. It loses the leadership, and no process
     // leads the show again.
     let error = stage.reserve(show, "A4").await.unwrap_err();
-    assert!(matches!(error, HostError::Archived | HostError::OutcomeUnknown), "{error}");
-    assert!(matches!(stage.region.app.engine.leaders.get(show).await.err(), Some(HostError::Archived)));
+    assert!(matches!(error, LeaderError::Archived | LeaderError::OutcomeUnknown), "{error}");
+    assert!(matches!(stage.region.app.engine.leaders.get(show).await.err(), Some(LeaderError::Archived)));
     let answer = stage.region.get(&format!("/v1/shows/{show}")).await;
     assert_eq!((answer.status.as_u16(), answer.code()), (410, "show-archived"));
     // A late notification of the projector does not bring rows back.
@@ -346,7 +346,7 @@ async fn a_year_is_dropped_only_when_all_of_it_is_archived() {
     }
     // Once it has left memory, the show is unknown until it is restored.
     stage.region.app.engine.leaders.stop_leading();
-    assert!(matches!(stage.region.app.engine.leaders.get(show).await.err(), Some(HostError::NoShow)));
+    assert!(matches!(stage.region.app.engine.leaders.get(show).await.err(), Some(LeaderError::NoShow)));
     let (archived, lines) = lines_in(&path, show);
     restore(&stage.store(), &archived, &lines).await.unwrap();
     stage.caught_up().await;

@@ -107,7 +107,7 @@ pub async fn long_show(url: &str, entries: u64) -> anyhow::Result<ShowId> {
 pub async fn lead_time(url: &str, show: ShowId) -> anyhow::Result<Duration> {
     let marquee = Marquee::start(url, 0, 2).await?;
     marquee.owns(show);
-    let asked = Instant::now();
+    let sent_at = Instant::now();
     marquee.leaders().get(show).await?;
-    Ok(asked.elapsed())
+    Ok(sent_at.elapsed())
 }

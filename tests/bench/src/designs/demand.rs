@@ -145,13 +145,13 @@ mod tests {
     use std::collections::BTreeSet;
 
     #[test]
-    fn distinct_demand_asks_for_every_place_once() {
+    fn distinct_demand_requests_every_place_once() {
         for spread in [Spread::Hot, Spread::Even] {
             let desk = DemandGenerator::new(spread, Demand::Distinct, 3, 10);
-            let asked: Vec<(u32, u32)> =
+            let requested: Vec<(u32, u32)> =
                 std::iter::from_fn(|| desk.choose()).map(|b| (b.show, b.seat)).collect();
-            assert_eq!(asked.len(), 15);
-            assert_eq!(asked.iter().collect::<BTreeSet<_>>().len(), 15);
+            assert_eq!(requested.len(), 15);
+            assert_eq!(requested.iter().collect::<BTreeSet<_>>().len(), 15);
         }
     }
 

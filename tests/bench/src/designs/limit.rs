@@ -157,9 +157,9 @@ impl Commits {
         let insert = client.prepare_cached("INSERT INTO ref_commits (n) VALUES (1)").await?;
         let (started, mut seen) = (Instant::now(), Measurement::default());
         while started.elapsed() < time {
-            let asked = Instant::now();
+            let sent_at = Instant::now();
             client.execute(&insert, &[]).await?;
-            seen.record(asked);
+            seen.record(sent_at);
         }
         seen.seconds = started.elapsed().as_secs_f64();
         Ok(seen)

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use common::tls::Tls;
 use common::{CinemaId, HallId, MovieId, PaymentId, RegionName, ReservationId, ShowId, UserId};
-use engine::host::{CommandResult, HostError, ShowLeaders};
+use engine::host::{CommandResult, LeaderError, ShowLeaders};
 use engine::session::Session;
 use engine::{Deps, Engine};
 use jiff::{SignedDuration, Timestamp};
@@ -13,7 +13,7 @@ use regional::metrics::Metrics;
 use regional::projection::{ProjectionQueue, Projector, ReadModels};
 use show::{
     Command, CommandRecord, CommandRequest, Created, Event, Key, Method, Origin, PlanRow, PlanSeat,
-    PriceLine, Reserve, SeatType, StartPayment, Wish,
+    PriceLine, Reserve, SeatSelection, SeatType, StartPayment,
 };
 use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
@@ -128,7 +128,7 @@ impl Marquee {
             // A customer's address is stored with the account, not with the show.
             contact: None,
             details: None,
-            wish: self.wish(booking),
+            selection: self.selection(booking),
             origin: Some(Origin(rand::random())),
             by_staff: false,
         });
@@ -151,9 +151,9 @@ impl Marquee {
         Ok(())
     }
 
-    fn wish(&self, booking: Booking) -> Wish {
+    fn selection(&self, booking: Booking) -> SeatSelection {
         let seats = booking.seat..booking.seat + SEATS_A_BOOKING;
-        Wish::Seats(seats.map(|seat| (self.names[seat as usize].clone(), None)).collect())
+        SeatSelection::Seats(seats.map(|seat| (self.names[seat as usize].clone(), None)).collect())
     }
 
     /// Records that this process owns a show which it did not create.
@@ -232,15 +232,15 @@ impl Design for Marquee {
             customer: Some(customer),
             contact: None,
             details: None,
-            wish: self.wish(booking),
+            selection: self.selection(booking),
             origin: None,
             by_staff: false,
         });
-        let asked = CommandRequest { command, by: Some(customer), key: None, trace: None, from: None };
-        match self.leaders.execute(show, asked).await {
+        let request = CommandRequest { command, by: Some(customer), key: None, trace: None, from: None };
+        match self.leaders.execute(show, request).await {
             Ok((_, CommandResult::Done { .. })) => Ok(Outcome::Booked),
             Ok((_, CommandResult::Refused { .. } | CommandResult::Already)) => Ok(Outcome::Taken),
-            Err(HostError::Busy) => Ok(Outcome::Busy),
+            Err(LeaderError::Busy) => Ok(Outcome::Busy),
             Err(error) => Err(error.into()),
         }
     }

@@ -84,14 +84,14 @@ fn turn(design: String, address: SocketAddr, path: &str, bytes: usize, plan: &Re
             for _ in 0..clients {
                 wires.push(HttpConnection::connect(address).await?);
             }
-            let (wires, _) = ask(wires, &request, bytes, pace.warm_up()).await?;
-            let (_, seen) = ask(wires, &request, bytes, pace.time).await?;
+            let (wires, _) = send_requests(wires, &request, bytes, pace.warm_up()).await?;
+            let (_, seen) = send_requests(wires, &request, bytes, pace.time).await?;
             Ok(seen)
         }
     })
 }
 
-async fn ask(
+async fn send_requests(
     wires: Vec<HttpConnection>,
     request: &Arc<Vec<u8>>,
     bytes: usize,
@@ -103,7 +103,7 @@ async fn ask(
         tasks.spawn(async move {
             let mut seen = Measurement::default();
             while started.elapsed() < time {
-                let asked = Instant::now();
+                let sent_at = Instant::now();
                 let answer = wire.send(&request).await?;
                 anyhow::ensure!(
                     answer.status == 200 && answer.body.len() == bytes,
@@ -111,7 +111,7 @@ async fn ask(
                     answer.status,
                     answer.body.len()
                 );
-                seen.record(asked);
+                seen.record(sent_at);
             }
             anyhow::Ok((wire, seen))
         });

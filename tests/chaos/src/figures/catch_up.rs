@@ -81,7 +81,7 @@ async fn write(bed: &TestBed, shows: &[ShowId]) -> anyhow::Result<()> {
         while begun.fetch_add(2, Ordering::Relaxed) < ENTRIES {
             let reserved = bed.reserve(OWNER, no, show, &bed.key()).await;
             let path = format!("/v1/reservations/{}/cancel", reserved.id);
-            if !reserved.ok || !bed.ask(OWNER, no, &path, &json!({}), &bed.key()).await.ok {
+            if !reserved.ok || !bed.send_request(OWNER, no, &path, &json!({}), &bed.key()).await.ok {
                 failed.fetch_add(1, Ordering::Relaxed);
             }
         }

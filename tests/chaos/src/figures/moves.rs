@@ -116,7 +116,7 @@ async fn buy(bed: &TestBed, show: ShowId, no: usize, sales: &Sales, stop: &Cance
             continue;
         }
         let (sent, path) = (Instant::now(), format!("/v1/reservations/{}/cancel", reserved.id));
-        let canceled = bed.ask(place, no, &path, &json!({}), &bed.key()).await;
+        let canceled = bed.send_request(place, no, &path, &json!({}), &bed.key()).await;
         note(sent, (!canceled.ok).then_some(canceled.why));
     }
 }

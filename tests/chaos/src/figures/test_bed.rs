@@ -124,7 +124,7 @@ impl TestBed {
     }
 
     /// Sends a customer's request to a region's gateway, with an idempotency key.
-    pub async fn ask(
+    pub async fn send_request(
         &self,
         place: usize,
         customer: usize,
@@ -160,7 +160,7 @@ impl TestBed {
     /// Reserves any free seat of a show.
     pub async fn reserve(&self, place: usize, customer: usize, show: ShowId, key: &str) -> RequestOutcome {
         let body = json!({"best": {"count": 1, "category": "adult"}});
-        self.ask(place, customer, &format!("/v1/shows/{show}/reservations"), &body, key).await
+        self.send_request(place, customer, &format!("/v1/shows/{show}/reservations"), &body, key).await
     }
 
     /// A new idempotency key.
@@ -181,12 +181,12 @@ impl TestBed {
 
     /// Reserves one seat of each show, so that their owner has them in memory.
     pub async fn warm(&self, place: usize) -> anyhow::Result<()> {
-        let asked = stream::iter(self.shows.iter().enumerate()).map(async |(no, show)| {
-            let asked = self.reserve(place, no, *show, &self.key()).await;
-            ensure!(asked.ok, "cannot reserve a seat of {show}: {}", asked.why);
+        let response = stream::iter(self.shows.iter().enumerate()).map(async |(no, show)| {
+            let response = self.reserve(place, no, *show, &self.key()).await;
+            ensure!(response.ok, "cannot reserve a seat of {show}: {}", response.why);
             Ok(())
         });
-        asked.buffer_unordered(PARALLEL).try_collect().await
+        response.buffer_unordered(PARALLEL).try_collect().await
     }
 
     /// Moves all requested shows to a region and waits until it leads them. Shows that it owns already are moved too,

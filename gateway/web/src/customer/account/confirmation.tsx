@@ -10,14 +10,14 @@ import { needsPassword, refusalOf } from './refusal.ts';
 
 export interface Confirmation extends Submission {
   /** Whether the API has asked for the password. */
-  isAsked: boolean;
+  isRequired: boolean;
   password: string;
   setPassword: (password: string) => void;
 }
 
 /** Like `useSubmit`. `work` gets the fields to add to the request: none until the API has asked for the password. */
 export function useConfirmed(work: (proof: { current_password?: string }) => Promise<unknown>): Confirmation {
-  const [isAsked, ask] = useState(false);
+  const [isRequired, ask] = useState(false);
   const [password, setPassword] = useState('');
   const submission = useSubmit(async () => {
     try {
@@ -30,12 +30,12 @@ export function useConfirmed(work: (proof: { current_password?: string }) => Pro
     setPassword('');
   });
   const problem = refusalOf(submission.problem, text.wrongPassword);
-  return { ...submission, problem, isAsked, password, setPassword };
+  return { ...submission, problem, isRequired, password, setPassword };
 }
 
 /** The password field, once the API has asked for it. Guests have no password and are told to set one. */
 export function ConfirmationField({ user, confirmation }: { user: User; confirmation: Confirmation }) {
-  if (!confirmation.isAsked) return null;
+  if (!confirmation.isRequired) return null;
   if (user.guest) {
     return (
       <p class="notice" role="alert">

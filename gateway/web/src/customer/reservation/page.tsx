@@ -44,10 +44,10 @@ if (token) {
 const cameAsGuest = !!visitor.value?.guest;
 
 async function load() {
-  const { reservation, askedAt, ...rest } = await loadReservation(id);
+  const { reservation, requestedAt, ...rest } = await loadReservation(id);
   // The list of bookings shows it also while the API's list does not contain it yet.
   store('sessionStorage', 'reservation', id);
-  return { ...rest, reservation, deadline: deadline(reservation.expires_in_seconds, askedAt) };
+  return { ...rest, reservation, deadline: deadline(reservation.expires_in_seconds, requestedAt) };
 }
 
 function ReservationPage() {

@@ -66,7 +66,7 @@ async function forgetOld(cache: Cache): Promise<void> {
 
 /** Loads the reservation and its pending payment, if there is one. */
 export async function loadReservation(id: string) {
-  const askedAt = performance.now();
+  const requestedAt = performance.now();
   const reservation = await call('get', '/v1/reservations/{id}', { path: { id } });
   const payments =
     reservation.status === 'reserved' && reservation.payments.length
@@ -74,5 +74,5 @@ export async function loadReservation(id: string) {
       : [];
   const pending = payments.find(payment => payment.status === 'pending');
   const isTest = reservation.status === 'reserved' && (await hasTestProvider(id));
-  return { reservation, askedAt, pending, isTest, hasFailed: payments.at(-1)?.status === 'failed' };
+  return { reservation, requestedAt, pending, isTest, hasFailed: payments.at(-1)?.status === 'failed' };
 }

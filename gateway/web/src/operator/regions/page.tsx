@@ -18,7 +18,7 @@ const REFRESH_MS = 2000;
 function Regions() {
   const live = useLive(() => ask('get', '/v1/cluster'), REFRESH_MS);
   const order = useStore(regions).map(({ name }) => name);
-  const healthy = useLastHealthy(live.data, live.askedAt);
+  const healthy = useLastHealthy(live.data, live.requestedAt);
   const { data, problem, reload } = live;
   if (!data) return problem ? <ProblemPage problem={problem} retry={reload} /> : <div class="loading" />;
   const place = ({ name }: RegionHealth) => order.indexOf(name);

@@ -10,7 +10,7 @@ import { ask, displayName } from '../ask.ts';
 import { Refusal } from '../refusal.tsx';
 
 const PATIENCE_MS = 15_000;
-const ASK_AGAIN_MS = 300;
+const POLL_MS = 300;
 
 interface Props {
   ownership: Ownership;
@@ -67,7 +67,7 @@ async function move({ show_id: id, epoch: if_epoch }: Ownership, to: string): Pr
   while (performance.now() < end) {
     const now = await ask('get', '/v1/shows/{id}/ownership', { path: { id } });
     if (now.epoch >= epoch && now.state === 'led') return true;
-    await new Promise(done => setTimeout(done, ASK_AGAIN_MS));
+    await new Promise(done => setTimeout(done, POLL_MS));
   }
   return false;
 }

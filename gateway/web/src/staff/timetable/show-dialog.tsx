@@ -83,7 +83,7 @@ function Change({ show, start, onChange, onClose }: Props) {
         value={begins}
         onValue={setBegins}
         required
-        {...(sold > 0 && { hint: text.holdersAreTold(sold) })}
+        {...(sold > 0 && { hint: text.holdersAreNotified(sold) })}
       />
       <DateTimeField label={text.onSaleFrom} value={sale} onValue={setSale} hint={text.onSaleHint} />
       <Note problem={problem} />

@@ -32,7 +32,7 @@ export const timetable: typeof en = {
   create: 'Anlegen',
   created: count => plural(count, { one: 'Die Vorstellung ist angelegt.', other: '# Vorstellungen sind angelegt.' }),
   change: 'Zeit ändern',
-  holdersAreTold: tickets =>
+  holdersAreNotified: tickets =>
     plural(tickets, { one: '# Ticket ist verkauft.', other: '# Tickets sind verkauft.' })
     + ' Alle, die eines haben, bekommen eine Nachricht.',
   save: 'Speichern',

@@ -33,7 +33,7 @@ export const timetable = {
   create: 'Create',
   created: (count: number) => plural(count, { one: 'The show is created.', other: '# shows are created.' }),
   change: 'Change the time',
-  holdersAreTold: (tickets: number) =>
+  holdersAreNotified: (tickets: number) =>
     plural(tickets, { one: '# ticket is sold.', other: '# tickets are sold.' })
     + ' Everybody who has one gets a message.',
   save: 'Save',

@@ -47,7 +47,7 @@ async fn callers_of_a_failed_attempt_and_later_ones_get_the_same_leadership() {
     let failed = [first.await.unwrap(), second.await.unwrap()];
     for outcome in failed {
         let error = outcome.err().expect("the head is locked for longer than an attempt takes");
-        assert!(matches!(error, HostError::Unavailable(_)), "{error}");
+        assert!(matches!(error, LeaderError::Unavailable(_)), "{error}");
     }
     let later = [call(), call()];
     tokio::time::sleep(Duration::from_millis(100)).await;

@@ -14,11 +14,11 @@ use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
 use rand::{Rng, SeedableRng};
 use serde_json::Value;
-use show::{Cancel, Command, CommandRequest, Event, Key, Method, Reserve, StartPayment, Wish};
+use show::{Cancel, Command, CommandRequest, Event, Key, Method, Reserve, SeatSelection, StartPayment};
 
 use super::ledger::Ledger;
 use crate::Engine;
-use crate::host::{CommandResult, HostError};
+use crate::host::{CommandResult, LeaderError};
 
 /// Receives the lines that customers add to the book.
 pub type LogLine = Arc<dyn Fn(&str) + Send + Sync>;
@@ -42,7 +42,7 @@ fn command(show: ShowId, what: &str) -> Command {
             customer: Some(UserId::new()),
             contact: None,
             details: None,
-            wish: Wish::Seats(rest.split(',').map(|seat| (seat.to_owned(), None)).collect()),
+            selection: SeatSelection::Seats(rest.split(',').map(|seat| (seat.to_owned(), None)).collect()),
             origin: None,
             by_staff: false,
         }),
@@ -75,14 +75,17 @@ fn keyed_request(show: ShowId, key: &str, what: &str) -> CommandRequest {
 }
 
 /// The end of a line in the book: done, not done, or unknown.
-fn outcome(answer: &Result<CommandResult, HostError>) -> String {
+fn outcome(answer: &Result<CommandResult, LeaderError>) -> String {
     match answer {
         Ok(CommandResult::Done { group, .. }) => format!("done {}", serde_json::to_string(&**group).unwrap()),
         Ok(CommandResult::Already) => "refused".into(),
         Ok(CommandResult::Refused { .. }) => "refused".into(),
-        Err(HostError::OutcomeUnknown) => "unknown".into(),
+        Err(LeaderError::OutcomeUnknown) => "unknown".into(),
         Err(
-            HostError::Unavailable(_) | HostError::Busy | HostError::Stopped | HostError::NotOwner { .. },
+            LeaderError::Unavailable(_)
+            | LeaderError::Busy
+            | LeaderError::Stopped
+            | LeaderError::NotOwner { .. },
         ) => "not-done".into(),
         Err(other) => format!("broken {other}"),
     }

@@ -180,8 +180,8 @@ impl Platform {
         seat: &str,
         key: Option<[u8; 16]>,
     ) -> JoinHandle<BookingResult> {
-        let (engine, asked) = (self.engines[at].clone(), reserve_seat(show, seat, key));
-        tokio::spawn(async move { engine.leaders.execute(show, asked).await.map(|(_, answer)| answer) })
+        let (engine, booking) = (self.engines[at].clone(), reserve_seat(show, seat, key));
+        tokio::spawn(async move { engine.leaders.execute(show, booking).await.map(|(_, answer)| answer) })
     }
 
     pub async fn booked(&self, at: &str, show: ShowId, seat: &str) {
@@ -224,7 +224,7 @@ impl Platform {
     }
 }
 
-pub(super) type BookingResult = Result<CommandResult, HostError>;
+pub(super) type BookingResult = Result<CommandResult, LeaderError>;
 
 /// Books a seat at `eu` such that the entry reaches `at`, but the answer does not come back. A lock on the
 /// show's head delays the write in `at` until the link is cut.
@@ -242,12 +242,12 @@ pub(super) async fn strand(
     let mut client = platform.engines[at].pool.get().await.unwrap();
     let lock = client.transaction().await.unwrap();
     lock.execute("SELECT 1 FROM show_head WHERE show_id = $1 FOR UPDATE", &[&show.0]).await.unwrap();
-    let asked = platform.book("eu", show, seat, Some(key));
+    let booking = platform.book("eu", show, seat, Some(key));
     let waits = "SELECT count(*) FROM pg_stat_activity
                   WHERE wait_event_type = 'Lock' AND datname = current_database()";
     let watcher = platform.engines[at].pool.get().await.unwrap();
     wait_until("its write", async || watcher.query_one(waits, &[]).await.unwrap().get::<_, i64>(0) > 0).await;
     platform.set_partitioned("eu", true);
     lock.rollback().await.unwrap();
-    asked
+    booking
 }

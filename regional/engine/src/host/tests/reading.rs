@@ -3,7 +3,7 @@
 
 use super::platform::{Platform, strand};
 use super::*;
-use crate::replicas::copies::Copy;
+use crate::replica_store::copies::Copy;
 
 fn headers(mark: impl FnOnce(&mut HeaderMap)) -> HeaderMap {
     let mut headers = HeaderMap::new();
@@ -28,7 +28,7 @@ async fn a_leader_without_a_lease_returns_no_refusal_and_no_not_found() {
     assert!(eu.is_current());
     assert_eq!(missing().await, 503);
     let refused = refused.await.unwrap();
-    assert!(matches!(refused, Err(HostError::Unavailable(_))), "{refused:?}");
+    assert!(matches!(refused, Err(LeaderError::Unavailable(_))), "{refused:?}");
     for name in ["us", "ap"] {
         Platform::set_owner(&platform.engines[name], show, "us", 2);
     }
@@ -36,7 +36,7 @@ async fn a_leader_without_a_lease_returns_no_refusal_and_no_not_found() {
     wait_until("the lease is over", async || !eu.is_current()).await;
     assert!(stamped());
     let refused = platform.book("eu", show, "A1", Some([1; 16])).await.unwrap();
-    assert!(matches!(refused, Err(HostError::Unavailable(_))), "{refused:?}");
+    assert!(matches!(refused, Err(LeaderError::Unavailable(_))), "{refused:?}");
 
     // This leader was not replaced, but it learns that only when another region answers.
     let (other, group) = new_show();
@@ -47,18 +47,18 @@ async fn a_leader_without_a_lease_returns_no_refusal_and_no_not_found() {
     let ap = platform.engines["ap"].leaders.get(other).await.unwrap();
     platform.set_partitioned("ap", true);
     wait_until("the lease is over", async || !ap.is_current()).await;
-    let asked = platform.book("ap", other, "A1", None);
+    let booking = platform.book("ap", other, "A1", None);
     let waits = &platform.engines["ap"].metrics.commands;
-    assert!(!asked.is_finished() && waits.refused.get() == 0);
+    assert!(!booking.is_finished() && waits.refused.get() == 0);
     platform.heal();
-    let refused = asked.await.unwrap();
+    let refused = booking.await.unwrap();
     assert!(matches!(refused, Ok(CommandResult::Refused { .. })), "{refused:?}");
     assert!(ap.is_current(), "the lease is renewed");
 
     // The old leader learns that it was replaced, and rejects commands with the new owner's name.
     Platform::set_owner(&platform.engines["eu"], show, "us", 2);
     let elsewhere = platform.book("eu", show, "A1", None).await.unwrap();
-    assert!(matches!(elsewhere, Err(HostError::NotOwner { epoch: 2, .. })), "{elsewhere:?}");
+    assert!(matches!(elsewhere, Err(LeaderError::NotOwner { epoch: 2, .. })), "{elsewhere:?}");
     assert!(stamped() && missing().await == 503);
 }
 
@@ -127,5 +127,5 @@ async fn another_regions_show_is_read_from_its_copy_as_far_as_it_is_committed() 
     wait_until("the old copy is evicted", async || us.metrics.replicas.copies.get() == 0).await;
     platform.heal();
     Platform::set_owner(&platform.engines["eu"], show, "us", 2);
-    assert!(matches!(open.await.unwrap(), Err(HostError::OutcomeUnknown)));
+    assert!(matches!(open.await.unwrap(), Err(LeaderError::OutcomeUnknown)));
 }

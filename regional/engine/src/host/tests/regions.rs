@@ -57,15 +57,15 @@ async fn a_booking_needs_two_of_three_regions() {
     platform.cut("eu", "us", true);
     platform.booked("eu", show, "A2").await;
     platform.cut("eu", "ap", true);
-    let asked = platform.book("eu", show, "A3", None);
+    let booking = platform.book("eu", show, "A3", None);
     // Only the leader's own store has the entry.
     wait_until("the local store", async || platform.journal("eu", show).await.1.len() == 4).await;
     let host = platform.engines["eu"].leaders.get(show).await.unwrap();
     assert_eq!(host.read(Show::counts), [6, 2, 0, 0]);
     let (committed, _) = platform.journal("eu", show).await;
-    assert!(committed <= 3 && !asked.is_finished());
+    assert!(committed <= 3 && !booking.is_finished());
     platform.cut("eu", "us", false);
-    assert!(matches!(asked.await.unwrap(), Ok(CommandResult::Done { .. })));
+    assert!(matches!(booking.await.unwrap(), Ok(CommandResult::Done { .. })));
     assert_eq!(host.read(Show::counts), [5, 3, 0, 0]);
     platform.heal();
     assert_eq!(platform.agree(show).await.len(), 4);
@@ -159,10 +159,10 @@ async fn the_next_leader_resolves_open_commands_by_their_keys() {
     Platform::set_owner(&platform.engines["eu"], show, "us", 2);
     for open in [first, second] {
         let result = open.await.unwrap();
-        assert!(matches!(result, Err(HostError::OutcomeUnknown)), "{result:?}");
+        assert!(matches!(result, Err(LeaderError::OutcomeUnknown)), "{result:?}");
     }
     let refused = platform.engines["eu"].leaders.get(show).await.err().unwrap();
-    assert!(matches!(refused, HostError::NotOwner { epoch: 2, .. }), "{refused}");
+    assert!(matches!(refused, LeaderError::NotOwner { epoch: 2, .. }), "{refused}");
     platform.booked("us", show, "B1").await;
     // The last entries of `eu` were replaced.
     let hashes = platform.agree(show).await;

@@ -67,7 +67,7 @@ pub struct Paying {
     of: ReservationId,
     pub amount: i64,
     money: Money,
-    told: bool,
+    has_outcome: bool,
     dispute: Option<Dispute>,
     is_prepared: bool,
     is_declined: bool,
@@ -254,9 +254,9 @@ impl Slow {
     }
 
     /// All reasons against a command, in any order.
-    pub fn reasons(&self, asked: &CommandRequest, now: Timestamp) -> Reasons {
+    pub fn reasons(&self, request: &CommandRequest, now: Timestamp) -> Reasons {
         let mut reasons = Reasons::default();
-        if let Some(key) = asked.key
+        if let Some(key) = request.key
             && let Some((body, _, at)) = self.keys.get(&key.id)
             && now < *at + SignedDuration::from_hours(24)
         {
@@ -266,13 +266,15 @@ impl Slow {
             }
             return reasons;
         }
-        match &asked.command {
-            Command::Reserve(wish) => self.against_reserving(wish, is_staff(asked, self), now, &mut reasons),
+        match &request.command {
+            Command::Reserve(reserve) => {
+                self.against_reserving(reserve, is_staff(request, self), now, &mut reasons)
+            }
             Command::ChangeSeats(change) => self.against_changing(change, now, &mut reasons),
             Command::StartPayment(start) => {
                 let booking = self.against_touching(start.reservation, now, &mut reasons);
                 let is_cash = start.method == Method::Cash;
-                if is_cash && booking.is_some_and(|b| is_own(asked, b.customer)) {
+                if is_cash && booking.is_some_and(|b| is_own(request, b.customer)) {
                     reasons.refusals.push(Refusal::OwnOrder);
                 }
                 let total = booking.map_or(0, |b| b.seats.iter().map(|line| line.2).sum::<i64>());
@@ -295,18 +297,18 @@ impl Slow {
                         Outcome::Disputed(dispute) => {
                             matches!(p.money, Money::Open | Money::Failed) || p.dispute == Some(*dispute)
                         }
-                        Outcome::Pending => p.money != Money::Open || p.told,
+                        Outcome::Pending => p.money != Money::Open || p.has_outcome,
                         Outcome::Failed { .. } => p.money != Money::Open,
                     }
                 }
             },
             Command::Cancel(cancel) => {
-                self.against_canceling(cancel, is_staff(asked, self), now, &mut reasons);
+                self.against_canceling(cancel, is_staff(request, self), now, &mut reasons);
             }
             Command::Refund(refund) => {
                 self.against_refunding(refund, &mut reasons);
                 let paying = self.payments.get(&refund.payment);
-                if paying.is_some_and(|paying| is_own(asked, self.bookings[&paying.of].customer)) {
+                if paying.is_some_and(|paying| is_own(request, self.bookings[&paying.of].customer)) {
                     reasons.refusals.push(Refusal::OwnOrder);
                 }
             }
@@ -324,7 +326,7 @@ impl Slow {
             Command::RefundManually(refund) => match self.payments.get(&refund.payment) {
                 None => reasons.refusals.push(Refusal::UnknownPayment),
                 Some(paying) => {
-                    if is_own(asked, self.bookings[&paying.of].customer) {
+                    if is_own(request, self.bookings[&paying.of].customer) {
                         reasons.refusals.push(Refusal::OwnOrder);
                     }
                     if paying.dispute.is_some_and(|dispute| dispute.status == DisputeStatus::Open) {
@@ -361,7 +363,7 @@ impl Slow {
                 {
                     let mut bookings = self.bookings.values();
                     let booking = bookings.find(|b| b.tickets.iter().any(|t| t.id == scan.ticket));
-                    if is_own(asked, booking.unwrap().customer) {
+                    if is_own(request, booking.unwrap().customer) {
                         reasons.refusals.push(Refusal::OwnOrder);
                     }
                     if ticket.doors.is_empty() {
@@ -581,36 +583,36 @@ impl Slow {
         since
     }
 
-    fn against_reserving(&self, wish: &Reserve, by_staff: bool, now: Timestamp, reasons: &mut Reasons) {
+    fn against_reserving(&self, reserve: &Reserve, by_staff: bool, now: Timestamp, reasons: &mut Reasons) {
         self.against_the_time(now, reasons);
-        let count = match &wish.wish {
-            Wish::Seats(wanted) => {
+        let count = match &reserve.selection {
+            SeatSelection::Seats(wanted) => {
                 if self.against_seats(wanted, None, reasons).is_some() {
                     let names: Vec<String> = wanted.iter().map(|(name, _)| name.clone()).collect();
                     self.against_company(&names, reasons);
                     self.against_gaps(&names, None, reasons);
-                    self.against_turns(&names, wish.origin, now, reasons);
+                    self.against_turns(&names, reserve.origin, now, reasons);
                 }
                 wanted.len()
             }
-            Wish::Best { count, kind, .. } => {
+            SeatSelection::Best { count, kind, .. } => {
                 let open = self.open(*kind);
                 if *count == 0 {
                     reasons.refusals.push(Refusal::NoSeats);
                 }
                 if open.len() < *count {
                     reasons.refusals.push(Refusal::NotEnoughSeats { free: open.len() });
-                } else if self.permitted(&open, wish.origin, by_staff, now).len() < *count {
-                    let until = self.names.iter().filter_map(|name| self.barred(name, wish.origin, now));
+                } else if self.permitted(&open, reserve.origin, by_staff, now).len() < *count {
+                    let until = self.names.iter().filter_map(|name| self.barred(name, reserve.origin, now));
                     let until = until.max().unwrap();
                     reasons.refusals.push(Refusal::HoldLimit { until, seats: Vec::new() });
                 }
                 *count
             }
         };
-        self.against_the_count(wish.customer, wish.origin, count, reasons);
-        self.against_holding(wish.customer, wish.origin, now, reasons);
-        if let Some(since) = self.held_since(wish.customer, now)
+        self.against_the_count(reserve.customer, reserve.origin, count, reasons);
+        self.against_holding(reserve.customer, reserve.origin, now, reasons);
+        if let Some(since) = self.held_since(reserve.customer, now)
             && now >= since + self.hold() * 2
         {
             let refusal = Refusal::HoldLimit { until: now + self.hold(), seats: Vec::new() };
@@ -947,26 +949,28 @@ impl Slow {
     /// Checks a decision, and applies its effects to the model.
     pub fn judge(
         &mut self,
-        asked: &CommandRequest,
+        request: &CommandRequest,
         decision: &Decision,
         reasons: &Reasons,
         now: Timestamp,
     ) -> Result<(), String> {
-        let waives = matches!(asked.command, Command::Reserve(_) | Command::ChangeSeats(_));
-        let by_staff = waives && is_staff(asked, self);
+        let waives = matches!(request.command, Command::Reserve(_) | Command::ChangeSeats(_));
+        let by_staff = waives && is_staff(request, self);
         let mut against = reasons.refusals.clone();
         if !by_staff && !reasons.already {
             against.extend(reasons.waivable.iter().map(|(_, refusal)| refusal.clone()));
         }
         match decision {
             Decision::Refuse(refusal) if against.contains(refusal) => Ok(()),
-            Decision::Refuse(Refusal::CompanionAlone(alone)) if self.wants_best_companions(asked, alone) => {
+            Decision::Refuse(Refusal::CompanionAlone(alone))
+                if self.wants_best_companions(request, alone) =>
+            {
                 Ok(())
             }
             Decision::Refuse(refusal) => Err(format!("{refusal:?} is none of {against:?}")),
             _ if !against.is_empty() => Err(format!("{decision:?} in spite of {against:?}")),
             Decision::Repeat { seq, index } => {
-                let used = asked.key.and_then(|key| self.keys.get(&key.id));
+                let used = request.key.and_then(|key| self.keys.get(&key.id));
                 match used {
                     Some((_, at, _)) if reasons.already && (at, index) == (seq, &0) => Ok(()),
                     _ => Err(format!("{decision:?} of {used:?}")),
@@ -981,47 +985,47 @@ impl Slow {
                     .filter(|rule| reasons.waivable.iter().any(|(waived, _)| waived == rule))
                     .collect();
                 self.entries += 1;
-                if let Some(key) = asked.key {
+                if let Some(key) = request.key {
                     self.keys.insert(key.id, (key.body, self.entries, now));
                 }
-                self.take_effect(asked, events, waived, now)
+                self.take_effect(request, events, waived, now)
             }
         }
     }
 
-    fn wants_best_companions(&self, asked: &CommandRequest, alone: &[String]) -> bool {
+    fn wants_best_companions(&self, request: &CommandRequest, alone: &[String]) -> bool {
         let open = self.open(Some(SeatType::Companion));
-        matches!(&asked.command, Command::Reserve(Reserve {
-            wish: Wish::Best { count, kind: Some(SeatType::Companion), .. }, ..
+        matches!(&request.command, Command::Reserve(Reserve {
+            selection: SeatSelection::Best { count, kind: Some(SeatType::Companion), .. }, ..
         }) if *count == alone.len())
             && alone.iter().all(|name| open.contains(name))
     }
 
     fn take_effect(
         &mut self,
-        asked: &CommandRequest,
+        request: &CommandRequest,
         events: &[Event],
         waived: Vec<Rule>,
         now: Timestamp,
     ) -> Result<(), String> {
-        match &asked.command {
-            Command::Reserve(wish) => {
-                let lines = match &wish.wish {
-                    Wish::Seats(wanted) => {
+        match &request.command {
+            Command::Reserve(reserve) => {
+                let lines = match &reserve.selection {
+                    SeatSelection::Seats(wanted) => {
                         self.against_seats(wanted, None, &mut Reasons::default()).ok_or("no lines")?
                     }
-                    Wish::Best { count, kind, .. } => {
+                    SeatSelection::Best { count, kind, .. } => {
                         let open = self.open(*kind);
-                        let open = self.permitted(&open, wish.origin, is_staff(asked, self), now);
+                        let open = self.permitted(&open, reserve.origin, is_staff(request, self), now);
                         self.given(events, *count, &open)?
                     }
                 };
-                let since = self.held_since(wish.customer, now).unwrap_or(now);
-                self.hold_seats(wish.id, &lines, wish.origin, now);
+                let since = self.held_since(reserve.customer, now).unwrap_or(now);
+                self.hold_seats(reserve.id, &lines, reserve.origin, now);
                 let booking = Booking {
-                    customer: wish.customer,
-                    contact: wish.contact.clone(),
-                    origin: wish.origin,
+                    customer: reserve.customer,
+                    contact: reserve.contact.clone(),
+                    origin: reserve.origin,
                     seats: lines,
                     lost: Vec::new(),
                     status: ReservationStatus::Reserved,
@@ -1031,7 +1035,7 @@ impl Slow {
                     tickets: Vec::new(),
                     times_moved: 0,
                 };
-                self.bookings.insert(wish.id, booking);
+                self.bookings.insert(reserve.id, booking);
             }
             Command::ChangeSeats(change) => {
                 let own = Some(change.reservation);
@@ -1055,7 +1059,7 @@ impl Slow {
                     of,
                     amount,
                     money: Money::Open,
-                    told: false,
+                    has_outcome: false,
                     dispute: None,
                     is_prepared: false,
                     is_declined: false,
@@ -1080,7 +1084,7 @@ impl Slow {
                     && let Some((payment, left)) = self.paid_by(id)
                 {
                     let price = price.min(left);
-                    let percent = if is_staff(asked, self) { Some(100) } else { self.percent(now) };
+                    let percent = if is_staff(request, self) { Some(100) } else { self.percent(now) };
                     let kept = price * (100 - percent.ok_or("no tier")?) / 100;
                     self.gives_back(cancel.refund, payment, price - kept);
                 }
@@ -1127,7 +1131,7 @@ impl Slow {
             Command::CheckIn(scan) => {
                 let ticket = self.scanned(scan.ticket, &scan.nonce, ScanPurpose::Entry);
                 let possible = scan.at.filter(|at| *at >= ticket.issued_at && *at <= now);
-                ticket.admitted.get_or_insert((possible.unwrap_or(now), now, asked.by));
+                ticket.admitted.get_or_insert((possible.unwrap_or(now), now, request.by));
                 if ticket.status == TicketStatus::Valid {
                     ticket.status = TicketStatus::Admitted;
                 }
@@ -1298,7 +1302,7 @@ impl Slow {
         };
         match outcome {
             Outcome::Disputed(dispute) => self.payments.get_mut(&id).unwrap().dispute = Some(*dispute),
-            Outcome::Pending => self.payments.get_mut(&id).unwrap().told = true,
+            Outcome::Pending => self.payments.get_mut(&id).unwrap().has_outcome = true,
             Outcome::Prepared { .. } => self.payments.get_mut(&id).unwrap().is_prepared = true,
             Outcome::NotPrepared { .. } | Outcome::Failed { .. } => {
                 let paying = self.payments.get_mut(&id).unwrap();
@@ -1308,7 +1312,7 @@ impl Slow {
                 paying.settled_at = Some(now);
             }
             Outcome::Completed => {
-                self.payments.get_mut(&id).unwrap().told = true;
+                self.payments.get_mut(&id).unwrap().has_outcome = true;
                 let others = self.payments_of(of);
                 let alone = others
                     .iter()
@@ -1388,17 +1392,17 @@ impl Slow {
 }
 
 /// Whether the order belongs to the caller.
-fn is_own(asked: &CommandRequest, customer: Option<UserId>) -> bool {
-    customer.is_some() && customer == asked.by
+fn is_own(request: &CommandRequest, customer: Option<UserId>) -> bool {
+    customer.is_some() && customer == request.by
 }
 
 /// Whether the caller has the rights of staff, and the order belongs to someone else.
-fn is_staff(asked: &CommandRequest, model: &Slow) -> bool {
+fn is_staff(request: &CommandRequest, model: &Slow) -> bool {
     let customer = |id: &ReservationId| model.bookings.get(id).and_then(|b| b.customer);
-    match &asked.command {
-        Command::Reserve(wish) => wish.by_staff && !is_own(asked, wish.customer),
-        Command::ChangeSeats(change) => change.by_staff && !is_own(asked, customer(&change.reservation)),
-        Command::Cancel(cancel) => cancel.by_staff && !is_own(asked, customer(&cancel.reservation)),
+    match &request.command {
+        Command::Reserve(reserve) => reserve.by_staff && !is_own(request, reserve.customer),
+        Command::ChangeSeats(change) => change.by_staff && !is_own(request, customer(&change.reservation)),
+        Command::Cancel(cancel) => cancel.by_staff && !is_own(request, customer(&cancel.reservation)),
         _ => false,
     }
 }

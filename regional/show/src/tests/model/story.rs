@@ -49,14 +49,14 @@ const NAMES: [&str; 23] = [
 #[derive(Clone, Debug)]
 pub enum Step {
     Reserve {
-        who: u8,
+        buyer: u8,
         seats: Vec<u8>,
         category: u8,
         staff: bool,
         key: Option<(u8, u8)>,
     },
     Best {
-        who: u8,
+        buyer: u8,
         count: u8,
         kind: u8,
         staff: bool,
@@ -170,9 +170,9 @@ fn step() -> impl Strategy<Value = Step> {
     let which = any::<u16>;
     prop_oneof![
         16 => (0..9_u8, seats(), 0..8_u8, staff(), key())
-            .prop_map(|(who, seats, category, staff, key)| Step::Reserve { who, seats, category, staff, key }),
+            .prop_map(|(buyer, seats, category, staff, key)| Step::Reserve { buyer, seats, category, staff, key }),
         5 => (0..9_u8, 0..6_u8, 0..4_u8, staff())
-            .prop_map(|(who, count, kind, staff)| Step::Best { who, count, kind, staff }),
+            .prop_map(|(buyer, count, kind, staff)| Step::Best { buyer, count, kind, staff }),
         6 => (which(), seats(), staff()).prop_map(|(which, seats, staff)| Step::Change { which, seats, staff }),
         10 => (which(), prop::bool::weighted(0.2), prop::bool::weighted(0.95))
             .prop_map(|(which, cash, token)| Step::Pay { which, cash, token }),
@@ -261,22 +261,22 @@ impl Step {
         };
         let refund = RefundId::new(show, now, chance.wrapping_add(500));
         let keyed = |key: &Option<(u8, u8)>| key.map(|(id, body)| Key { id: [id; 16], body: [body; 16] });
-        let wanted = |who: u8, wish: Wish, staff: bool| {
+        let wanted = |buyer: u8, selection: SeatSelection, staff: bool| {
             Command::Reserve(Reserve {
                 id: ReservationId::new(show, now, chance),
                 reference: "R".into(),
-                customer: (who % 3 != 2).then(|| person(who)),
-                contact: (!who.is_multiple_of(3))
-                    .then(|| Contact::counted(&format!("{}@EXAMPLE.org", who / 6))),
+                customer: (buyer % 3 != 2).then(|| person(buyer)),
+                contact: (!buyer.is_multiple_of(3))
+                    .then(|| Contact::counted(&format!("{}@EXAMPLE.org", buyer / 6))),
                 details: None,
-                wish,
-                origin: (who % 4 != 3).then_some(Origin(u64::from(who % 4 / 2))),
+                selection,
+                origin: (buyer % 4 != 3).then_some(Origin(u64::from(buyer % 4 / 2))),
                 by_staff: staff,
             })
         };
         let command = match self {
-            Self::Reserve { who, seats, category, staff, key: used } => {
-                by = if who.is_multiple_of(2) { Some(person(*who)) } else { by };
+            Self::Reserve { buyer, seats, category, staff, key: used } => {
+                by = if buyer.is_multiple_of(2) { Some(person(*buyer)) } else { by };
                 key = keyed(used);
                 let category = match category {
                     0 => Some("child".to_owned()),
@@ -285,13 +285,13 @@ impl Step {
                     _ => None,
                 };
                 let seats = names(seats).into_iter().map(|name| (name, category.clone())).collect();
-                wanted(*who, Wish::Seats(seats), *staff)
+                wanted(*buyer, SeatSelection::Seats(seats), *staff)
             }
-            Self::Best { who, count, kind, staff } => {
+            Self::Best { buyer, count, kind, staff } => {
                 let kinds =
                     [None, Some(SeatType::Premium), Some(SeatType::Accessible), Some(SeatType::Companion)];
                 let kind = kinds[usize::from(*kind)];
-                wanted(*who, Wish::Best { count: (*count).into(), kind, category: None }, *staff)
+                wanted(*buyer, SeatSelection::Best { count: (*count).into(), kind, category: None }, *staff)
             }
             Self::Change { which, seats, staff } => {
                 let reservation = reservation(*which, stage);

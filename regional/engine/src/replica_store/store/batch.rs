@@ -9,7 +9,7 @@ use replication::replica::{Replica, Standing, Write};
 
 use super::Work;
 use crate::journal::statements::{Change, Found, Range};
-use crate::replicas::{Answer, Entry, Head, Mark, Reply, Request};
+use crate::replica_store::{Answer, Entry, Head, Mark, Reply, Request};
 
 /// The state of one show within the transaction.
 pub struct ShowTransaction {
@@ -79,7 +79,7 @@ impl ShowTransaction {
         step.reply
     }
 
-    fn write(&mut self, write: Write<crate::replicas::Regional>) {
+    fn write(&mut self, write: Write<crate::replica_store::Regional>) {
         if let Some(upto) = write.cut_after {
             self.cut_after = Some(self.cut_after.map_or(upto, |before| before.min(upto)));
             self.held.split_off(&(upto + 1));

@@ -14,10 +14,10 @@ use tonic::Code;
 use tonic::transport::server::TcpIncoming;
 
 use super::*;
-use crate::replicas::link::{self, Receiving, Sending};
-use crate::replicas::recovery::{self, Records};
-use crate::replicas::server::{self, Deps};
-use crate::replicas::wire::{self, Hello, MESSAGE_BYTES_MAX, ReportedPosition};
+use crate::replica_store::link::{self, Receiving, Sending};
+use crate::replica_store::recovery::{self, Records};
+use crate::replica_store::server::{self, Deps};
+use crate::replica_store::wire::{self, Hello, MESSAGE_BYTES_MAX, ReportedPosition};
 
 const REGIONS: [&str; 3] = ["ap", "eu", "us"];
 

@@ -4,7 +4,7 @@ use prost::Message;
 use replication::Unable;
 
 use super::*;
-use crate::replicas::wire::{self, Hello, ReportedPosition, ShowRequest};
+use crate::replica_store::wire::{self, Hello, ReportedPosition, ShowRequest};
 
 fn show() -> ShowId {
     ShowId::new(&region("eu"))
@@ -31,8 +31,8 @@ fn read(message: &proto::Request) -> Result<ShowRequest, wire::BadMessage> {
 fn requests_round_trip() {
     let show = show();
     for request in some_requests(show) {
-        let asked = read(&wire::show_request(show, request.clone())).unwrap();
-        assert_eq!((asked.show, asked.request), (show, Ok(request)));
+        let decoded = read(&wire::show_request(show, request.clone())).unwrap();
+        assert_eq!((decoded.show, decoded.request), (show, Ok(request)));
     }
 }
 

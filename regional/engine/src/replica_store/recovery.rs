@@ -313,7 +313,7 @@ impl Driver {
             if !active.is_due(Instant::now()) {
                 continue;
             }
-            let effects = active.recovery.nudge();
+            let effects = active.recovery.resend();
             self.execute_all(show, effects).await;
         }
     }

@@ -12,7 +12,7 @@ use super::batch;
 use super::{Deps, MarkedReply, Work};
 use crate::journal::statements::{Change, Connection};
 use crate::journal::{Journal, surely_rolled_back};
-use crate::replicas::{Answer, Reply};
+use crate::replica_store::{Answer, Reply};
 
 /// The limits of one transaction: the number of requests, and the bytes of their entries.
 const MAX_BATCH: usize = 512;

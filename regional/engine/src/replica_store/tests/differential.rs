@@ -15,7 +15,7 @@ use replication::memory::Store;
 use replication::{Effect, Leader, Limits, Strict, Term};
 
 use super::*;
-use crate::replicas::wire::{self, ShowRequest};
+use crate::replica_store::wire::{self, ShowRequest};
 
 const REGIONS: [&str; 3] = ["ap", "eu", "us"];
 const STEPS: usize = 150;
@@ -142,7 +142,8 @@ impl World {
         for (show, request) in &batch {
             // Encodes and decodes the request, as the real stream does.
             let message = wire::show_request(*show, request.clone()).encode_to_vec();
-            let asked: ShowRequest = proto::Request::decode(message.as_slice()).unwrap().try_into().unwrap();
+            let decoded: ShowRequest =
+                proto::Request::decode(message.as_slice()).unwrap().try_into().unwrap();
             // A Fetch bypasses the queue of the writing requests, so these must finish first.
             let is_fetch = matches!(request, Request::Fetch { .. });
             if is_fetch {
@@ -150,7 +151,7 @@ impl World {
                     settle(marked).await;
                 }
             }
-            let later = twin.postgres.execute_later(asked.show, asked.request.unwrap()).await.unwrap();
+            let later = twin.postgres.execute_later(decoded.show, decoded.request.unwrap()).await.unwrap();
             let mut pending = Pending::Later(later);
             if is_fetch {
                 settle(&mut pending).await;

@@ -274,7 +274,7 @@ impl Exchange {
                     }
                     let mut refused = Answers::default();
                     for request in message.requests {
-                        match self.ask(request).await {
+                        match self.dispatch(request).await {
                             Ok((show, receiver)) => pending.push(async move { (show, receiver.await.ok()) }),
                             Err(answer) => refused.answers.extend(answer),
                         }
@@ -287,7 +287,7 @@ impl Exchange {
 
     /// Passes a request to the store and returns the receiver of its answer. The error of an unreadable request
     /// contains the answer to send immediately, if one is possible.
-    async fn ask(
+    async fn dispatch(
         &self,
         request: proto::Request,
     ) -> Result<(ShowId, tokio::sync::oneshot::Receiver<MarkedReply>), Option<proto::Answer>> {
