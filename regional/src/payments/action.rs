@@ -9,43 +9,13 @@ use common::authz::Authorized;
 use common::http::{Json, Path};
 use common::{PaymentId, Problem};
 use engine::host::ShowHandle;
-use jiff::Timestamp;
-use serde::Serialize;
-use show::steps::payment_deadline;
-use show::{Owned, Payment, Show};
-use utoipa::ToSchema;
+use show::{Owned, Payment};
 
 use super::http::load_payment;
 use super::saga::{self, Progress, SettlementError};
-use super::view::PaymentView;
+use super::view::{PaymentAction, PaymentView, is_web_url};
 use crate::app::App;
 use crate::commands::with_show_headers;
-
-#[derive(Clone, Debug, Serialize, ToSchema)]
-pub struct PaymentAction {
-    /// The page to which you send the customer.
-    #[schema(example = "https://bank.example/confirm/8f3a")]
-    url: String,
-    /// After this time the payment is canceled.
-    #[schema(example = 540)]
-    expires_in_seconds: i64,
-}
-
-impl PaymentAction {
-    pub(super) fn of(show: &Show, id: PaymentId, url: Option<String>) -> Option<Self> {
-        let url = url.filter(|url| is_web_url(url))?;
-        let payment = show.payments.get(&id).filter(|payment| payment.is_open())?;
-        let left = payment_deadline(show, &payment).duration_since(Timestamp::now());
-        Some(Self { url, expires_in_seconds: left.as_secs().max(0) })
-    }
-}
-
-/// Browsers are redirected to these URLs, so schemes such as `javascript:` must not pass.
-fn is_web_url(url: &str) -> bool {
-    ["http://", "https://"].iter().any(|scheme| url.starts_with(scheme))
-        && url.bytes().all(|byte| byte.is_ascii_graphic())
-        && reqwest::Url::parse(url).is_ok()
-}
 
 pub(super) fn check_return_url(url: &str) -> Result<(), Problem> {
     if url.len() <= 2_000 && is_web_url(url) {

@@ -18,9 +18,9 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use super::action::{self, PaymentAction};
+use super::action;
 use super::saga::{self, Progress, SettlementError};
-use super::view::{PaymentView, RefundView};
+use super::view::{PaymentAction, PaymentView, RefundView};
 use super::webhook;
 use super::{HOSTED_PAGE, owed, refund_list};
 use crate::app::{App, db_failed};

@@ -18,6 +18,7 @@ mod refund_list;
 #[cfg(test)]
 mod route_tests;
 pub mod saga;
+mod stray;
 pub mod stripe;
 pub mod view;
 mod webhook;

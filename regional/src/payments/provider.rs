@@ -1,6 +1,7 @@
 //! The interface to the payment provider, and the client of the built-in test provider. [`super::stripe`] is the other
 //! implementation of [`Provider`].
 
+use std::any::Any;
 use std::time::Duration;
 
 use common::config::Secret;
@@ -13,8 +14,6 @@ use serde::{Deserialize, Serialize};
 use show::refund_steps::Refunded;
 use show::steps::{Charge, ChargeStatus, ProviderError};
 use show::{Owned, Payment};
-
-use super::stripe::Stripe;
 
 /// A charge in the provider's list of changes.
 #[derive(Clone, Debug, Deserialize)]
@@ -47,7 +46,7 @@ pub const HOSTED_PAGE: &str = "hosted_page";
 #[derive(Clone, Copy)]
 pub struct Target<'a> {
     pub id: PaymentId,
-    /// The result of [`Stripe::prepare`], once it is committed.
+    /// The result of `Stripe::prepare`, once it is committed.
     pub reference: Option<&'a str>,
 }
 
@@ -81,11 +80,7 @@ pub struct ChargeOptions<'a> {
 }
 
 #[tonic::async_trait]
-pub trait Provider: Send + Sync {
-    /// Stripe, if it is the provider. It needs [`Stripe::prepare`] before a charge, and has its own webhooks.
-    fn as_stripe(&self) -> Option<&Stripe> {
-        None
-    }
+pub trait Provider: Any + Send + Sync {
     /// Charges an amount under the payment's id. Repeating the call with the same id returns the outcome of the first
     /// call.
     async fn charge(

@@ -15,9 +15,9 @@ use show::steps::ChargeStatus;
 use show::{Payment, PaymentStatus, Show, WithId};
 use tokio_util::sync::CancellationToken;
 
-use super::owed;
 use super::provider::{ListedCharge, Target};
 use super::saga::{self, SettlementError};
+use super::stray;
 use crate::app::App;
 
 const PERIOD: Duration = Duration::from_secs(60);
@@ -171,7 +171,7 @@ impl ProviderComparison {
                     tracing::error!(payment = %id, amount, "the provider has a payment for a show without a journal");
                 }
                 let reason = "the payment's show has no journal";
-                let listing = owed::add_stray(&self.app, id, Money::new(amount, listed.currency), reason);
+                let listing = stray::add_stray(&self.app, id, Money::new(amount, listed.currency), reason);
                 return listing.await.map_err(SettlementError::Database);
             }
             host => host?,

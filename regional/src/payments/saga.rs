@@ -9,7 +9,7 @@ use show::steps::{Call, Next, ProviderError, Steps, goes_back_by_provider};
 use show::{Command, CommandRequest, Event, Outcome, Owned, Payment, RefundStatus, WithId};
 
 use super::provider::Sale;
-use super::{ChargeOptions, Target, owed};
+use super::{ChargeOptions, Target, stray};
 use crate::app::App;
 
 /// Why a payment or refund cannot be completed now. The reconciler tries again.
@@ -231,7 +231,7 @@ pub async fn refund_unknown_payment(
         Refunded::Failed(why) => {
             app.metrics.refund(false);
             let reason = format!("no journal contains the payment, and its refund failed: {why}");
-            owed::add_stray(app, payment, amount, &reason).await.map_err(SettlementError::Database)?;
+            stray::add_stray(app, payment, amount, &reason).await.map_err(SettlementError::Database)?;
         }
     }
     Ok(())

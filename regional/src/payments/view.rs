@@ -4,13 +4,13 @@ use anyhow::Context;
 use common::{Money, PaymentId, RefundId, ReservationId, ShowId};
 use jiff::Timestamp;
 use serde::Serialize;
+use show::steps::payment_deadline;
 use show::{
     DisputeStatus, FirstResult, Method, Moment, Payment, PaymentStatus, Refund, RefundStatus, Show, WithId,
 };
 use tokio_postgres::Row;
 use utoipa::ToSchema;
 
-use super::action::PaymentAction;
 use crate::reservations::list::named;
 
 #[derive(Clone, Debug, Serialize, ToSchema)]
@@ -103,6 +103,32 @@ impl PaymentView {
             ..Self::of(show, payment)
         }
     }
+}
+
+#[derive(Clone, Debug, Serialize, ToSchema)]
+pub struct PaymentAction {
+    /// The page to which you send the customer.
+    #[schema(example = "https://bank.example/confirm/8f3a")]
+    url: String,
+    /// After this time the payment is canceled.
+    #[schema(example = 540)]
+    expires_in_seconds: i64,
+}
+
+impl PaymentAction {
+    pub(super) fn of(show: &Show, id: PaymentId, url: Option<String>) -> Option<Self> {
+        let url = url.filter(|url| is_web_url(url))?;
+        let payment = show.payments.get(&id).filter(|payment| payment.is_open())?;
+        let left = payment_deadline(show, &payment).duration_since(Timestamp::now());
+        Some(Self { url, expires_in_seconds: left.as_secs().max(0) })
+    }
+}
+
+/// Browsers are redirected to these URLs, so schemes such as `javascript:` must not pass.
+pub(super) fn is_web_url(url: &str) -> bool {
+    ["http://", "https://"].iter().any(|scheme| url.starts_with(scheme))
+        && url.bytes().all(|byte| byte.is_ascii_graphic())
+        && reqwest::Url::parse(url).is_ok()
 }
 
 #[derive(Clone, Debug, Serialize, ToSchema)]

@@ -14,6 +14,7 @@ mod signature;
 #[cfg(test)]
 mod tests;
 
+use std::any::Any;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
@@ -52,6 +53,13 @@ pub struct Stripe {
 enum Object<'a> {
     Intent(&'a str),
     Session(&'a str),
+}
+
+impl dyn Provider {
+    /// Stripe, if it is the provider. It needs `Stripe::prepare` before a charge, and has its own webhooks.
+    pub fn as_stripe(&self) -> Option<&Stripe> {
+        (self as &dyn Any).downcast_ref()
+    }
 }
 
 impl Stripe {
@@ -190,10 +198,6 @@ async fn refunds_of(client: &Client, intent: &str) -> Result<Vec<Refund>, Provid
 
 #[tonic::async_trait]
 impl Provider for Stripe {
-    fn as_stripe(&self) -> Option<&Stripe> {
-        Some(self)
-    }
-
     async fn charge(
         &self,
         payment: Target<'_>,

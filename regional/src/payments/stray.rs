@@ -1,0 +1,31 @@
+//! Records stray charges: charges at the provider that no journal contains. Staff find them in the list of owed money.
+
+use anyhow::Context;
+use common::{Money, PaymentId};
+
+use crate::app::App;
+
+const ADD_STRAY: &str = "
+INSERT INTO stray_charges AS c (show_id, own, home, amount, currency, reason) VALUES ($1, $2, $3, $4, $5, $6)
+    ON CONFLICT (show_id, own) DO UPDATE SET amount = excluded.amount, reason = excluded.reason
+ WHERE c.refunded_at IS NULL";
+
+/// Lists a charge that no journal contains as owed. With an amount of zero, the provider has refunded it after all.
+pub(super) async fn add_stray(
+    app: &App,
+    payment: PaymentId,
+    amount: Money,
+    reason: &str,
+) -> anyhow::Result<()> {
+    let client = app.pool.get().await?;
+    let (show, own) = (payment.show().0, payment.own().to_vec());
+    if amount.amount == 0 {
+        let delete = "DELETE FROM stray_charges WHERE show_id = $1 AND own = $2 AND refunded_at IS NULL";
+        client.execute(delete, &[&show, &own]).await?;
+        return Ok(());
+    }
+    let home = app.home_region(payment.show()).context("a payment of an unknown region")?;
+    let currency = amount.currency.to_string();
+    client.execute(ADD_STRAY, &[&show, &own, &home.as_str(), &amount.amount, &currency, &reason]).await?;
+    Ok(())
+}
