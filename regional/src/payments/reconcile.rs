@@ -19,8 +19,8 @@ use crate::app::App;
 
 const PERIOD: Duration = Duration::from_secs(2);
 
-/// Outdated bookings of halls are deleted, and owed money is counted, once in this many passes.
-const PASSES_BETWEEN_CHORES: u32 = 15;
+/// Owed money is counted once in this many passes.
+const PASSES_BETWEEN_COUNTS: u32 = 15;
 
 /// The longest pauses between two looks at the same show, and at the same refund, which can take days.
 const LONGEST_PAUSE: Duration = Duration::from_secs(30);
@@ -37,21 +37,6 @@ const AT_ONCE: usize = 200;
 
 /// Younger payments and refunds are still being processed by the request that started them.
 const LATE: SignedDuration = SignedDuration::from_secs(10);
-
-/// Halls booked for shows without a read model. Most of these shows were never created.
-const DOUBTFUL_BOOKINGS: &str = "
-SELECT show_id FROM hall_bookings b WHERE created_at < now() - interval '10 minutes'
-   AND NOT EXISTS (SELECT 1 FROM shows s WHERE s.id = b.show_id)";
-
-/// Bookings of shows that were rescheduled or canceled.
-const OUTDATED_BOOKINGS: &str = "
-DELETE FROM hall_bookings b USING shows s
- WHERE s.id = b.show_id AND b.created_at < now() - interval '10 minutes'
-   AND (lower(b.during) <> s.starts_at OR s.status = 'canceled')";
-
-/// Halls are booked for future times only, so past bookings cannot conflict with new ones.
-const PAST_BOOKINGS: &str = "
-DELETE FROM hall_bookings WHERE upper(during) < now() - interval '1 day'";
 
 /// The number of reservations of a canceled show that one journal entry cancels.
 const CANCELED_AT_ONCE: usize = 200;
@@ -109,33 +94,13 @@ impl Reconciler {
             if let Err(error) = self.pass().await {
                 tracing::warn!(error = %format!("{error:#}"), "reconciliation failed, will retry");
             }
-            if passes.is_multiple_of(PASSES_BETWEEN_CHORES) {
-                if let Err(error) = self.tidy_bookings().await {
-                    tracing::warn!(error = %format!("{error:#}"), "cannot free halls, will retry");
-                }
-                if let Err(error) = owed::count(&self.app).await {
-                    tracing::warn!(error = %format!("{error:#}"), "cannot count owed money, will retry");
-                }
+            if passes.is_multiple_of(PASSES_BETWEEN_COUNTS)
+                && let Err(error) = owed::count(&self.app).await
+            {
+                tracing::warn!(error = %format!("{error:#}"), "cannot count owed money, will retry");
             }
             passes = passes.wrapping_add(1);
         }
-    }
-
-    /// Deletes hall bookings that are no longer needed.
-    async fn tidy_bookings(&self) -> anyhow::Result<()> {
-        let client = self.app.pool.get().await?;
-        let rows = client.query(DOUBTFUL_BOOKINGS, &[]).await?;
-        let mut shows: Vec<ShowId> = rows.iter().map(|row| ShowId(row.get(0))).collect();
-        if !shows.is_empty() {
-            let begun = self.app.engine.journal.epochs(&shows).await?;
-            shows.retain(|show| begun.get(show).is_none_or(|epoch| *epoch == 0));
-            let orphans: Vec<uuid::Uuid> = shows.iter().map(|show| show.0).collect();
-            client.execute("DELETE FROM hall_bookings WHERE show_id = ANY ($1)", &[&orphans]).await?;
-        }
-        for delete in [OUTDATED_BOOKINGS, PAST_BOOKINGS] {
-            client.execute(delete, &[]).await?;
-        }
-        Ok(())
     }
 
     async fn pass(&mut self) -> anyhow::Result<()> {

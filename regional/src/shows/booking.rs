@@ -1,9 +1,12 @@
 //! Bookings of halls: a hall shows one film at a time.
 
+use std::time::Duration;
+
 use common::{HallId, Problem, ShowId};
 use jiff::Timestamp;
 use tokio_postgres::error::SqlState;
 use tokio_postgres::types::ToSql;
+use tokio_util::sync::CancellationToken;
 
 use super::view::TURNAROUND;
 use crate::app::{App, db_failed};
@@ -16,6 +19,23 @@ INSERT INTO hall_bookings (show_id, hall_id, during)
 SELECT $1::uuid, $2::uuid, tstzrange($3, $4)
   FROM (SELECT pg_advisory_xact_lock(hashtextextended($5, 0))) AS one_at_a_time
     ON CONFLICT (show_id, during) DO NOTHING";
+
+/// Halls booked for shows without a read model. Most of these shows were never created.
+const DOUBTFUL_BOOKINGS: &str = "
+SELECT show_id FROM hall_bookings b WHERE created_at < now() - interval '10 minutes'
+   AND NOT EXISTS (SELECT 1 FROM shows s WHERE s.id = b.show_id)";
+
+/// Bookings of shows that were rescheduled or canceled.
+const OUTDATED_BOOKINGS: &str = "
+DELETE FROM hall_bookings b USING shows s
+ WHERE s.id = b.show_id AND b.created_at < now() - interval '10 minutes'
+   AND (lower(b.during) <> s.starts_at OR s.status = 'canceled')";
+
+/// Halls are booked for future times only, so past bookings cannot conflict with new ones.
+const PAST_BOOKINGS: &str = "
+DELETE FROM hall_bookings WHERE upper(during) < now() - interval '1 day'";
+
+const RECONCILE_PERIOD: Duration = Duration::from_secs(30);
 
 /// Books the hall from the start until `ends_at` plus the time for cleaning.
 pub(super) async fn book(
@@ -55,4 +75,35 @@ async fn delete_bookings(app: &App, show: ShowId, delete: &str, params: &[&(dyn 
     if let Err(error) = freed.await {
         tracing::warn!(%error, %show, "cannot free a hall now, the reconciler will retry");
     }
+}
+
+/// The reconciler of hall bookings. Runs until `stop` is cancelled.
+pub async fn reconcile_bookings(app: App, stop: CancellationToken) {
+    let mut period = tokio::time::interval(RECONCILE_PERIOD);
+    loop {
+        tokio::select! {
+            () = stop.cancelled() => return,
+            _ = period.tick() => {}
+        }
+        if let Err(error) = delete_unused(&app).await {
+            tracing::warn!(error = %format!("{error:#}"), "cannot free halls, will retry");
+        }
+    }
+}
+
+/// Deletes hall bookings that are no longer needed.
+async fn delete_unused(app: &App) -> anyhow::Result<()> {
+    let client = app.pool.get().await?;
+    let rows = client.query(DOUBTFUL_BOOKINGS, &[]).await?;
+    let mut shows: Vec<ShowId> = rows.iter().map(|row| ShowId(row.get(0))).collect();
+    if !shows.is_empty() {
+        let begun = app.engine.journal.epochs(&shows).await?;
+        shows.retain(|show| begun.get(show).is_none_or(|epoch| *epoch == 0));
+        let orphans: Vec<uuid::Uuid> = shows.iter().map(|show| show.0).collect();
+        client.execute("DELETE FROM hall_bookings WHERE show_id = ANY ($1)", &[&orphans]).await?;
+    }
+    for delete in [OUTDATED_BOOKINGS, PAST_BOOKINGS] {
+        client.execute(delete, &[]).await?;
+    }
+    Ok(())
 }

@@ -13,6 +13,7 @@ mod manage;
 mod tests;
 pub mod view;
 
+pub use booking::reconcile_bookings;
 pub use corrections::Corrector;
 pub use http::{PERMISSIONS, rendered_maps, routes};
 pub(crate) use manage::reason;
