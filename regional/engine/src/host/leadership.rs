@@ -147,7 +147,7 @@ impl Leadership {
     /// The regions that are known to lack entries.
     pub fn lagging(&self) -> Vec<RegionName> {
         let own = &self.term().own;
-        let lags = self.leader.lags().into_iter().filter(|(region, lag)| *lag > 0 && *region != own);
+        let lags = self.leader.lags().filter(|(region, lag)| *lag > 0 && *region != own);
         lags.map(|(region, _)| region.clone()).collect()
     }
 
@@ -232,7 +232,7 @@ impl Leadership {
     }
 
     fn replicated(&self) -> Replicated {
-        let lacking = self.leader.lags().into_iter().map(|(_, lag)| lag).sum();
+        let lacking = self.leader.lags().map(|(_, lag)| lag).sum();
         Replicated { last: self.leader.last_seq(), committed: self.leader.committed(), lacking }
     }
 
@@ -412,7 +412,7 @@ impl Leadership {
     }
 
     fn count_lag(&mut self, region: &RegionName) {
-        let lag = self.leader.lags().into_iter().find(|(of, _)| *of == region).map(|(_, lag)| lag);
+        let lag = self.leader.lags().find(|(of, _)| *of == region).map(|(_, lag)| lag);
         if let Some(lag) = lag {
             self.route.lags(region, lag);
         }

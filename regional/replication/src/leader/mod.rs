@@ -235,8 +235,9 @@ impl<K: Kind> Leader<K> {
     }
 
     /// The number of entries of this leader's log that each replica is known to lack.
-    pub fn lags(&self) -> Vec<(&K::Region, u64)> {
-        if let Phase::Leading(leading) = &self.phase { leading.lags().collect() } else { Vec::new() }
+    pub fn lags(&self) -> impl Iterator<Item = (&K::Region, u64)> {
+        let lags = if let Phase::Leading(leading) = &self.phase { Some(leading.lags()) } else { None };
+        lags.into_iter().flatten()
     }
 
     /// The ballot and the registry record of this attempt.
