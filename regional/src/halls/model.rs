@@ -177,11 +177,11 @@ fn with_distinct_positions(layout: Layout) -> Result<Layout, Vec<FieldError>> {
 }
 
 fn placed(rows: Vec<NewRow>) -> Vec<LayoutRow> {
-    let row = |(y, row): (u16, NewRow)| {
+    let row = |(y, row): (u32, NewRow)| {
         let by_number = row.seats.iter().any(|seat| seat.x.is_some()) || is_numbered_through(&row.seats);
-        let seat = |(place, seat): (u16, NewSeat)| {
+        let seat = |(place, seat): (u32, NewSeat)| {
             let x = match seat.number {
-                SeatNumber::Plain(number) if by_number => number,
+                SeatNumber::Plain(number) if by_number => u32::from(number),
                 _ => place,
             };
             LayoutSeat {
@@ -208,4 +208,19 @@ fn is_numbered_through(seats: &[NewSeat]) -> bool {
     let rise = numbers.windows(2).all(|pair| pair[0] < pair[1]);
     let same_parity = numbers.iter().all(|number| number % 2 == numbers[0] % 2);
     rise && !(same_parity && numbers.len() > 2)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Seats get their positions before the hall's size is checked.
+    #[test]
+    fn positions_in_an_oversized_layout_do_not_overflow() {
+        let seat = NewSeat { number: SeatNumber::Plain(1), kind: SeatType::Standard, x: None, y: None };
+        let mut rows = vec![NewRow { row: "A".into(), seats: Vec::new() }; 70_000];
+        rows[69_999].seats = vec![seat; 70_000];
+        let last = placed(rows).pop().unwrap().seats.pop().unwrap();
+        assert_eq!((last.x, last.y), (70_000.0, 70_000.0));
+    }
 }
