@@ -1,10 +1,10 @@
 //! Included by the tests of `show` and `replication`: checks that their source files stay free of I/O,
 //! clocks, randomness and async code.
 
-/// Panics if a source file in `room` contains a forbidden word: one of the list below, or one of `more`.
+/// Panics if a source file in `folder` contains a forbidden word: one of the list below, or one of `more`.
 /// Returns the number of files checked.
-pub fn assert_pure(room: &str, more: &[&str]) -> usize {
-    let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(room);
+pub fn assert_pure(folder: &str, more: &[&str]) -> usize {
+    let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
     let mut read = 0;
     for entry in std::fs::read_dir(folder).unwrap() {
         let path = entry.unwrap().path();

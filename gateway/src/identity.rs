@@ -1,4 +1,4 @@
-//! Who sends a request, for rate limits, region selection and logs: always an address, and a user where the access
+//! The caller of a request, for rate limits, region selection and logs: always an address, and a user where the access
 //! token is valid. The gateway does not reject invalid tokens; the service that receives them does.
 
 use std::net::SocketAddr;

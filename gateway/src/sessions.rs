@@ -32,7 +32,7 @@ const REFRESH_COOKIE_SECS: u32 = 400 * 86_400;
 /// Browsers keep the cookie with the access token longer than the token is valid, because regions accept it longer while
 /// `global` is away.
 const ACCESS_COOKIE_SECS: u32 = 86_400;
-/// After this time a page asks again whether `global` can renew its token.
+/// After this time a page checks again whether `global` can renew its token.
 const AWAY_RETRY_SECS: i64 = 60;
 /// An access token of the cookie is returned only if it is valid for longer than this.
 const MIN_SECS_LEFT: i64 = 60;

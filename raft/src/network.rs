@@ -168,7 +168,7 @@ impl Network {
 
     /// Calls every other voter regularly to keep the connections open, so that a candidate, or a follower
     /// that forwards a heartbeat, need not wait for a handshake. Otherwise followers would not exchange any
-    /// messages. The answers also tell with which disk a voter runs.
+    /// messages. The answers also report with which disk a voter runs.
     pub async fn keep_connected(&self, own: NodeId) {
         let others = self.voters.iter().filter(|(id, _)| **id != voter_of(own));
         let pings = others.map(async |(_, voter)| {

@@ -90,7 +90,8 @@ fn print(answer: &Value) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Uses the access token in MARQUEE_TOKEN, since nobody can sign in while `global` is away. Otherwise signs in at `url`, or at the first gateway of the platform that responds, since a region may be down.
+/// Uses the access token in MARQUEE_TOKEN, since sign-in fails while `global` is down.
+/// Otherwise signs in at `url`, or at the first gateway of the platform that responds, since a region may be down.
 pub async fn signed_in(data: &Path, url: Option<&str>) -> anyhow::Result<Api> {
     if let Ok(token) = std::env::var("MARQUEE_TOKEN") {
         let url = match url {

@@ -41,7 +41,7 @@ pub struct Claims {
     /// The key that encrypts the user's personal data, itself encrypted for the services.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pk: Option<String>,
-    /// Whether the user is a guest: somebody who buys without a password.
+    /// Whether the user is a guest: a customer who buys without a password.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub guest: bool,

@@ -267,7 +267,7 @@ pub async fn language(db: &impl GenericClient, id: UserId) -> Result<Option<Stri
     Ok(row.and_then(|row| row.get(0)))
 }
 
-/// Removes the phone number and the wish for text messages.
+/// Removes the phone number and the consent to text messages.
 pub async fn remove_phone(db: &impl GenericClient, id: UserId) -> Result<()> {
     let sql = "UPDATE users SET phone = NULL, phone_verified = false, phone_verified_by_owner = false,
                                 sms = false, version = version + 1 WHERE id = $1";

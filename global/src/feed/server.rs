@@ -56,7 +56,7 @@ impl FeedService for Server {
             let ended = feed.stream(after, wanted, &out, &stop).await;
             METRICS.feed_followers.dec();
             if let Err(fault) = ended {
-                // The follower reconnects by itself; the status tells it that the stream failed.
+                // The follower reconnects by itself; the status reports that the stream failed.
                 let _ = faults_in.try_send(Status::unavailable(fault.into_problem().detail));
             }
             tracing::info!(follower, "a follower's feed stream ended");

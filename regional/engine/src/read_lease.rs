@@ -25,7 +25,7 @@ const TIMES: usize = 4;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Unproven {
     /// This leadership has ended.
-    #[error("the host stopped")]
+    #[error("the leader stopped")]
     Stopped,
     #[error("no majority of the show's regions answered the leader in time")]
     Silent,

@@ -35,7 +35,7 @@ pub enum RecoveryEffect<K: Kind> {
     },
     /// To the local store, in one transaction ([`super::replica::Replica::restore`]). Recovery is complete after it.
     Restore(Restore<K>),
-    /// A peer's log no longer matches its report. The next nudge starts the recovery anew.
+    /// A peer's log no longer matches its report. The next `resend` starts the recovery anew.
     Again,
 }
 

@@ -545,8 +545,8 @@ fn fetched_entries_must_contain_the_promised_head() {
 /// The crate must be deterministic: no clock, randomness, tasks, I/O or hash order in any file.
 #[test]
 fn the_core_has_no_async_no_clock_and_no_hash_order() {
-    let rooms = ["src", "src/leader"];
-    let read: usize = rooms.iter().map(|room| pure::assert_pure(room, &["HashMap", "HashSet"])).sum();
+    let folders = ["src", "src/leader"];
+    let read: usize = folders.iter().map(|folder| pure::assert_pure(folder, &["HashMap", "HashSet"])).sum();
     assert!(read >= 14, "only {read} files were read");
 }
 

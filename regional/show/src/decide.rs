@@ -25,7 +25,7 @@ use Decision::{Already, Do, Refuse};
 /// The category in which a seat is sold if the buyer names none.
 const DEFAULT_CATEGORY: &str = "adult";
 
-/// Decides one command. `now` is the leader's clock, and never earlier than the last entry. The host appends
+/// Decides one command. `now` is the leader's clock, and never earlier than the last entry. The leader appends
 /// the events of [`due`] first, so that no seat stays held beyond its deadline.
 pub fn decide(show: &Show, request: &CommandRequest, now: Timestamp) -> Decision {
     if let Some(key) = &request.key
@@ -485,7 +485,7 @@ fn no_payment_under_way(show: &Show, reservation: &Reservation) -> Result<(), Re
     open.map_or(Ok(()), |payment| Err(Refusal::PaymentUnderWay(payment.id)))
 }
 
-/// The reservation, if it is held, its deadline has not passed and no payment is pending. The host ends
+/// The reservation, if it is held, its deadline has not passed and no payment is pending. The leader ends
 /// expired reservations before it decides, but a reservation may also expire within a batch.
 fn unpaid(show: &Show, id: ReservationId, now: Timestamp) -> Result<WithId<'_, Reservation>, Refusal> {
     let reservation = reserved(show, id)?;

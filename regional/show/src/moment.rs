@@ -1,5 +1,5 @@
 //! A timestamp in eight bytes, with or without an `Option` around it; jiff's takes 16, and 24 in an `Option`.
-//! Its precision is a microsecond, like that of the hosts' clocks, the tables and the API.
+//! Its precision is a microsecond, like that of the leaders' clocks, the tables and the API.
 
 use std::fmt;
 use std::num::NonZeroI64;

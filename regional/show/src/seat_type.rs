@@ -25,7 +25,7 @@ pub enum SeatType {
     Vip,
     /// Room for a wheelchair.
     Accessible,
-    /// Beside an accessible seat, for who comes along.
+    /// Beside an accessible seat, for a companion.
     Companion,
 }
 

@@ -397,7 +397,7 @@ impl Show {
     }
 
     /// All reservations of the customer; none for a guest without an account. A contact address does not identify a
-    /// buyer, because nobody has verified it.
+    /// buyer, because it is not verified.
     pub fn of_customer(&self, customer: Option<UserId>) -> impl Iterator<Item = WithId<'_, Reservation>> {
         customer.into_iter().flat_map(|customer| self.buyers.of_customer(&self.reservations, customer))
     }
@@ -426,7 +426,7 @@ impl Show {
             && self.plan.beside(seat).iter().all(|beside| beside.map_or(walls, |beside| !free(beside)))
     }
 
-    /// When the host must next check for expired reservations.
+    /// When the leader must next check for expired reservations.
     pub fn next_deadline(&self) -> Option<Timestamp> {
         self.deadlines.first().map(|(at, _)| at.time())
     }

@@ -162,7 +162,7 @@ async fn look_up_at_global(app: &App, id: MovieId) -> Result<Option<common::prot
     tracing::warn!(fault, "cannot look up a film at global");
     Err(Problem::unavailable(
         "catalogue-unavailable",
-        "this region does not know the film and the catalogue cannot be asked",
+        "this region does not know the film and the catalogue cannot be reached",
         2,
     ))
 }

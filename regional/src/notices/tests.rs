@@ -86,7 +86,8 @@ fn rescheduling_creates_one_notice_for_each_paid_reservation() {
     let all = derive_notices(&stage, true);
     let times: Vec<&Notice> = all.iter().filter(|notice| notice.kind == "show_rescheduled").collect();
     let (to_ann, to_late) = (Recipient::Customer(ann), Recipient::Customer(late));
-    let who: Vec<_> = times.iter().map(|n| (n.recipient.clone(), n.reservation, json!(n.seats))).collect();
+    let recipients: Vec<_> =
+        times.iter().map(|n| (n.recipient.clone(), n.reservation, json!(n.seats))).collect();
     let third = times.last().unwrap().reservation;
     let expected = [
         (to_ann.clone(), first, json!(["A3"])),
@@ -95,7 +96,7 @@ fn rescheduling_creates_one_notice_for_each_paid_reservation() {
         (to_ann, second, json!(["B1"])),
         (to_late, third, json!(["B4"])),
     ];
-    assert_eq!(who, expected);
+    assert_eq!(recipients, expected);
     // Each notice has the times of its own event, whatever happened later.
     let (old, new) = ("2027-03-02T13:00:00+01:00", "2027-03-02T14:00:00+01:00");
     let notice_times: Vec<_> =

@@ -82,7 +82,7 @@ pub enum RegionState {
     Up,
     /// Its shows move to others, and no new ones to it.
     Draining,
-    /// None of its processes could be heard to write to its Postgres: its shows went to others.
+    /// None of its processes reported a write to its Postgres, so its shows moved to other regions.
     Down,
 }
 

@@ -13,7 +13,7 @@ const AUDIENCE: &str = "marquee-ticket";
 /// The context for which the ticket key is encrypted.
 const CONTEXT: &str = "ticket-key";
 
-/// What a ticket's token says. No name, no price: who finds a ticket learns a seat.
+/// The claims of a ticket's token. They contain no name and no price, so a lost ticket reveals only a seat.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]
 pub struct TicketClaims {
     pub iss: String,

@@ -215,7 +215,7 @@ async fn on_platform(
 /// Injects one fault, waits and ends it.
 async fn one(injector: &mut Injector, load: &Load, planned: &Planned) -> InjectedFault {
     let mut notes = Vec::new();
-    // Any region can report the owners. Ask the next one if a region does not respond.
+    // Any region can report the owners. Query the next one if a region does not respond.
     let mut owners = std::collections::BTreeMap::new();
     for place in 0..REGIONS.len() {
         if owners.len() < load.stage.shows.len() {

@@ -1,4 +1,4 @@
-// Who is signed in. The access token stays in memory; the refresh token is in a cookie that only the gateway's
+// The signed-in user. The access token stays in memory; the refresh token is in a cookie that only the gateway's
 // `/session` routes read. Contract: gateway/web/README.md.
 
 import { chosenLanguage } from '../text/language.ts';

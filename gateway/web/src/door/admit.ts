@@ -1,4 +1,4 @@
-// Decides about one scanned ticket. The server is asked first; if it does not answer in time, the device decides alone
+// Decides about one scanned ticket. The server is called first; if it does not answer in time, the device decides alone
 // and keeps the admission until it can be uploaded.
 
 import { call } from '../api/client.ts';
@@ -9,7 +9,7 @@ import { type DoorList, keepAdmission } from './memory.ts';
 import { type TicketClaims, verifyTicket } from './token.ts';
 import { decideAlone, type KnownTicket, type Reason, type Verdict } from './verdict.ts';
 
-/** Longer than this nobody should wait at the door. */
+/** The longest acceptable wait at the door. */
 const PATIENCE_MS = 700;
 const REASONS: Reason[] = ['not-a-ticket', 'wrong-show', 'already-admitted', 'canceled', 'refunded'];
 

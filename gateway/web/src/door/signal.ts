@@ -1,4 +1,4 @@
-// Tells the result by sound and vibration, because people at the door look at the customers.
+// Signals the result by sound and vibration, because people at the door look at the customers.
 
 let audio: AudioContext | undefined;
 

@@ -84,7 +84,7 @@ test('when its gateway is stopped, the page continues with another region’s', 
   }
 });
 
-test('paused, the page asks nothing; without any gateway it keeps its data and links to the others', async () => {
+test('paused, the page sends nothing; without any gateway it keeps its data and links to the others', async () => {
   const page = await visitAs('operator', '/operator');
   await card(page, other).waitFor();
   let lastRequestAt = 0;

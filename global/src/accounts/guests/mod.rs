@@ -1,6 +1,6 @@
 //! Guests: customers who buy with a name and an email address, and without a password.
 //!
-//! Invariant: each guest session opens an account of its own, whose address nobody has verified. So a guest reads only
+//! Invariant: each guest session opens an account of its own, whose address is not verified. So a guest reads only
 //! what the same guest has bought, and the answer does not reveal whether there is another account with the address.
 //! Mails about the guest's orders contain a link that opens the session again on any device.
 

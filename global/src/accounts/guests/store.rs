@@ -1,4 +1,4 @@
-//! Guests in Postgres: their limits, and the erasure of those that nobody uses any more.
+//! Guests in Postgres: their limits, and the erasure of unused guest accounts.
 
 use common::UserId;
 use common::seal::SealingKey;

@@ -152,7 +152,7 @@ pub enum LeaderError {
     #[error("{0}")]
     Broken(String),
     /// The leadership ended before the command was decided. The caller may retry.
-    #[error("the host stopped")]
+    #[error("the leader stopped")]
     Stopped,
 }
 

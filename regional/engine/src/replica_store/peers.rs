@@ -197,7 +197,7 @@ impl Peers {
         missed
     }
 
-    /// Tells all leaders that this process's session has ended, so that they stop. Returns true if an inbox was full,
+    /// Notifies all leaders that this process's session has ended, so that they stop. Returns true if an inbox was full,
     /// so that the call must be repeated.
     pub fn session_gone(&self) -> bool {
         let is_notified = |listener: &Listener| {

@@ -837,7 +837,7 @@ fn a_mistaken_scan_can_be_undone_and_visitors_may_return_if_the_show_allows_it()
     assert!(matches!(scan(&mut stage, Entry), Err(Refusal::AlreadyAdmitted { .. })));
     scan(&mut stage, Out).unwrap();
     assert!(matches!(scan(&mut stage, Out), Err(Refusal::WrongState(_))));
-    // Whoever left has seen a part of the film.
+    // A visitor who left has seen a part of the film.
     assert!(matches!(stage.cancel(bought, None, false), Err(Refusal::WrongState(_))));
 
     let mut strict = Stage::new();

@@ -112,7 +112,7 @@ pub async fn watch(data: &Path, plan: &WatchPlan, progress: &Progress) -> anyhow
         "{} watchers of one show of 5,000 seats, {} bookings a second; from the response to each watcher",
         plan.watchers, plan.rate
     );
-    let mut report = Report::new("watch", title, "heard", plan.pace);
+    let mut report = Report::new("watch", title, "received", plan.pace);
     report.lines = vec![line_of("marquee", Work::Clients(plan.watchers), &rounds)?];
     let line = &report.lines[0];
     let (p99, failed) = (line.p99_ms, line.failed);

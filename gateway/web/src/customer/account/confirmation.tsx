@@ -33,7 +33,7 @@ export function useConfirmed(work: (proof: { current_password?: string }) => Pro
   return { ...submission, problem, isRequired, password, setPassword };
 }
 
-/** The password field, once the API has asked for it. Guests have no password and are told to set one. */
+/** The password field, once the API has asked for it. Guests have no password and are prompted to set one. */
 export function ConfirmationField({ user, confirmation }: { user: User; confirmation: Confirmation }) {
   if (!confirmation.isRequired) return null;
   if (user.guest) {

@@ -1,4 +1,4 @@
-// Where a show's journal is stored, and who has led it.
+// Where a show's journal is stored, and which regions have led it.
 
 import type { Ownership } from '../../api/types.ts';
 import { locale } from '../../text/language.ts';

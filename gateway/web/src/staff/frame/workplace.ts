@@ -1,4 +1,4 @@
-// Who works here, and the cinema whose shows and takings the staff pages show. The choice is stored on the device.
+// The employee, and the cinema whose shows and takings the staff pages show. The choice is stored on the device.
 
 import { useEffect, useState } from 'preact/hooks';
 

@@ -197,7 +197,7 @@ async fn a_takeover_that_ended_half_way_is_repeated() {
     for client in locks {
         client.batch_execute("ROLLBACK").await.unwrap();
     }
-    // Only a leader can tell the regions that the entries are committed.
+    // Only a leader can notify the regions that the entries are committed.
     assert!(platform.agree(show).await.len() > before);
 }
 
