@@ -241,7 +241,7 @@ fn projector(app: &App) -> projection::Projector {
         journal: app.engine.journal.clone(),
         leaders: app.engine.leaders.clone(),
         queue: app.projection_queue.clone(),
-        metrics: app.metrics.clone(),
+        shows_behind: app.metrics.projection_behind.clone(),
     }
 }
 

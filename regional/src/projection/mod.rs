@@ -25,11 +25,11 @@ use engine::host::{Projection, ShowLeaders};
 use engine::journal::Journal;
 use futures::TryStreamExt;
 use jiff::Timestamp;
+use prometheus::IntGauge;
 use show::{CommandRecord, Show};
 use tokio_util::sync::CancellationToken;
 
 use crate::audit::PositionedRecord;
-use crate::metrics::Metrics;
 pub use queue::ProjectionQueue;
 use queue::{Pending, Touched};
 use rows::Rows;
@@ -50,7 +50,7 @@ pub struct Projector {
     pub journal: Journal,
     pub leaders: ShowLeaders,
     pub queue: ProjectionQueue,
-    pub metrics: Metrics,
+    pub shows_behind: IntGauge,
 }
 
 /// The engine's interface to the read models.
@@ -122,7 +122,7 @@ impl Projector {
     async fn sweep(&self, memory: &mut Memory) -> anyhow::Result<()> {
         memory.positions.retain(|show, _| self.leaders.get_if_led(*show).is_some());
         let found = self.journal.ahead_of("projected", MOST_SWEPT).await?;
-        self.metrics.projection_behind.set(i64::try_from(found.len()).unwrap_or(i64::MAX));
+        self.shows_behind.set(i64::try_from(found.len()).unwrap_or(i64::MAX));
         let (now, before) = (Instant::now(), std::mem::take(&mut memory.behind));
         let mut stuck_since = None;
         for (show, at) in found {

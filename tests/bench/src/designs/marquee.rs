@@ -67,7 +67,7 @@ impl Marquee {
             pool,
             leaders: leaders.clone(),
             queue: queue.clone(),
-            metrics: Metrics::new(&prometheus::Registry::new())?,
+            shows_behind: Metrics::new(&prometheus::Registry::new())?.projection_behind,
         };
         tokio::spawn(projector.run(stop.clone()));
         let (shows_led, names) = (Vec::with_capacity(shows as usize), Vec::new());
