@@ -31,7 +31,7 @@ test: setup pages ## Run all tests: unit, integration and end-to-end
 
 test-long: setup ## Run the long forms of some tests: a million commands, 30,000 damaged journals, two times a hundred kills, 200 schedules of messages
 	MODEL_COMMANDS=1000000 FUZZ_CASES=30000 TWO_SECONDS=60 CRASHES=100 REPLICA_SEEDS=200 cargo test -p show -p engine --lib --locked -- \
-	  --nocapture --test-threads 1 tests::model journal::damage host::tests::two host::tests::crash \
+	  --nocapture --test-threads 1 tests::model journal::damage leaders::tests::two leaders::tests::crash \
 	  replica_store::tests::differential
 
 lint: setup ## Check formatting, clippy, licences, sources and vulnerabilities of crates, the API document, and the Helm chart

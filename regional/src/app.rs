@@ -10,7 +10,7 @@ use common::personal::MonthKeys;
 use common::{PaymentId, Problem, RegionName, ShowId};
 use deadpool_postgres::{Object, Pool};
 use engine::Engine;
-use engine::host::{LeaderError, ShowHandle};
+use engine::leaders::{LeaderError, ShowHandle};
 use raft::client::{RegistryClient, RegistryView};
 use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;

@@ -8,7 +8,7 @@ use axum::response::{IntoResponse, Response};
 use common::authz::Authorized;
 use common::telemetry::Trace;
 use common::{Problem, ShowId, UserId};
-use engine::host::{CommandResult, LeaderError, ShowHandle};
+use engine::leaders::{CommandResult, LeaderError, ShowHandle};
 use engine::replica_store::copies::Copy;
 use http::request::Parts;
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
@@ -139,7 +139,7 @@ impl IntoResponse for ErrorResponse {
 /// The outcome of a command: its group of events in the journal (`None` if the show was already in the requested
 /// state), and whether the response repeats an earlier one.
 pub struct CommandOutcome {
-    pub host: ShowHandle,
+    pub handle: ShowHandle,
     pub group: Option<std::sync::Arc<CommandRecord>>,
     pub repeated: bool,
 }
@@ -154,19 +154,21 @@ pub async fn send_command(
     let replaces_payment =
         matches!(request.command, Command::StartPayment(_) | Command::ChangeSeats(_) | Command::Cancel(_));
     let again = replaces_payment.then(|| request.clone());
-    let (mut host, mut answer) = app.engine.leaders.execute(show, request).await?;
+    let (mut handle, mut answer) = app.engine.leaders.execute(show, request).await?;
     if let CommandResult::Refused { refusal: Refusal::PaymentUnderWay(payment), .. } = answer
         && let Some(again) = again
-        && saga::give_up(app, &host, payment).await
+        && saga::give_up(app, &handle, payment).await
     {
-        (host, answer) = app.engine.leaders.execute(show, again).await?;
+        (handle, answer) = app.engine.leaders.execute(show, again).await?;
     }
     match answer {
-        CommandResult::Done { group, repeated } => Ok(CommandOutcome { host, group: Some(group), repeated }),
-        CommandResult::Already => Ok(CommandOutcome { host, group: None, repeated: true }),
+        CommandResult::Done { group, repeated } => {
+            Ok(CommandOutcome { handle, group: Some(group), repeated })
+        }
+        CommandResult::Already => Ok(CommandOutcome { handle, group: None, repeated: true }),
         CommandResult::Refused { refusal, repeated } => {
             let response = Problem::from(refusal).into_response();
-            Err(with_show_headers(&host, if repeated { mark_replayed(response) } else { response }).into())
+            Err(with_show_headers(&handle, if repeated { mark_replayed(response) } else { response }).into())
         }
     }
 }
@@ -178,9 +180,9 @@ pub fn mark_replayed(mut response: Response) -> Response {
 }
 
 /// Adds the headers that every response about a show has.
-pub fn with_show_headers(host: &ShowHandle, response: impl IntoResponse) -> Response {
+pub fn with_show_headers(handle: &ShowHandle, response: impl IntoResponse) -> Response {
     let mut response = response.into_response();
-    host.mark(response.headers_mut());
+    handle.mark(response.headers_mut());
     response
 }
 

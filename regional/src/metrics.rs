@@ -2,7 +2,7 @@
 
 use common::Money;
 use common::metrics::register_computed;
-use engine::host::ShowLeaders;
+use engine::leaders::ShowLeaders;
 use prometheus::{Gauge, IntCounter, IntCounterVec, IntGauge, IntGaugeVec, Opts, Registry};
 use show::PaymentStatus;
 

@@ -19,8 +19,8 @@ use tokio_stream::wrappers::ReceiverStream;
 use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 
-use crate::host::ShowLeaders;
 use crate::journal::{End, Journal};
+use crate::leaders::ShowLeaders;
 use crate::replica_store::comparison::PAGE;
 use crate::replica_store::proto;
 use crate::replica_store::proto::replication_client::ReplicationClient;

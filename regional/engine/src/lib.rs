@@ -1,16 +1,16 @@
 //! Leads shows: accepts commands, replicates the events that `show` decides by the rules of `replication`, and
 //! publishes committed changes to readers and watchers.
 //!
-//! The path of a command: `host` (one task per show) → `show` (pure decide and apply) → `journal` (Postgres,
-//! compare-and-set) and `replica_store` (the other regions) → answer, `seat_map` seat map, [`host::Projection`].
+//! The path of a command: `leaders` (one task per show) → `show` (pure decide and apply) → `journal` (Postgres,
+//! compare-and-set) and `replica_store` (the other regions) → answer, `seat_map` seat map, [`leaders::Projection`].
 //!
 //! Invariant: this crate serves no HTTP and uses no tables except those of the journals.
 
 mod clock;
 pub mod compare;
 pub mod headers;
-pub mod host;
 pub mod journal;
+pub mod leaders;
 pub mod metrics;
 mod read_lease;
 pub mod replica_store;
@@ -31,8 +31,8 @@ use tokio_util::sync::CancellationToken;
 use tonic::transport::server::TcpIncoming;
 
 use compare::Targets;
-use host::{LeaderError, Projection, ShowLeaders};
 use journal::{Attempts, Journal, Writer};
+use leaders::{LeaderError, Projection, ShowLeaders};
 use metrics::Metrics;
 use replica_store::commits::Commits;
 use replica_store::copies::{Copies, Copy};
@@ -135,7 +135,7 @@ impl Engine {
             wanted: Default::default(),
             commits: commits.clone(),
         });
-        let leaders = ShowLeaders::new(host::Deps {
+        let leaders = ShowLeaders::new(leaders::Deps {
             region: region.clone(),
             session: session.clone(),
             journal: journal.clone(),

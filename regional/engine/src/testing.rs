@@ -18,7 +18,7 @@ use show::testing::facts;
 use show::{Command, CommandRecord, CommandRequest, Created, Event, Key, Reserve, SeatSelection, SeatType};
 use tokio_util::sync::CancellationToken;
 
-use crate::host::Projection;
+use crate::leaders::Projection;
 use crate::metrics::Metrics;
 use crate::session::Session;
 use crate::{Deps, Engine};

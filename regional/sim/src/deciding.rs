@@ -7,8 +7,8 @@ use replication::Entry;
 use show::{CommandRecord, CommandRequest, Decision, decide, due};
 
 use crate::event::{Ms, ProcessPlace, ProcessRun, ShowAnswer};
-use crate::host::{Answer, Batch, Hosted, LEASE, ReplyTo, States, Waiting};
 use crate::kind::Payload;
+use crate::leaders::{Answer, Batch, LEASE, LedShow, ReplyTo, States, Waiting};
 use crate::process::wall;
 use crate::world::World;
 
@@ -17,10 +17,10 @@ const UNDER_WAY: usize = 3;
 impl World {
     pub fn expire(&mut self, run_id: ProcessRun, show: u8) {
         let (now, skew) = (self.now, self.processes[&run_id.at].skew);
-        let Some(hosted) = self.processes[&run_id.at].hosted.get(&show) else { return };
-        let Some(states) = &hosted.states else { return };
-        let waits = hosted.under_way.is_empty()
-            && hosted.leader.committed() > 0
+        let Some(led_show) = self.processes[&run_id.at].led_shows.get(&show) else { return };
+        let Some(states) = &led_show.states else { return };
+        let waits = led_show.under_way.is_empty()
+            && led_show.leader.committed() > 0
             && states.decided.next_deadline().is_some_and(|at| at <= wall(now, skew));
         if waits {
             self.decide_batch(run_id.at, show, Vec::new());
@@ -29,14 +29,14 @@ impl World {
 
     /// Decides the waiting commands, unless enough batches are under way.
     pub fn decide_all(&mut self, at: ProcessPlace, show: u8) {
-        let Some(hosted) = self.processes.get_mut(&at).and_then(|process| process.hosted.get_mut(&show))
+        let Some(led_show) = self.processes.get_mut(&at).and_then(|process| process.led_shows.get_mut(&show))
         else {
             return;
         };
         // The chosen log is committed with this leader's first entry. No command is answered before.
-        let ready = hosted.states.is_some() && hosted.leader.committed() > 0;
-        if ready && !hosted.mailbox.is_empty() && hosted.under_way.len() < UNDER_WAY {
-            let waiting = std::mem::take(&mut hosted.mailbox);
+        let ready = led_show.states.is_some() && led_show.leader.committed() > 0;
+        if ready && !led_show.mailbox.is_empty() && led_show.under_way.len() < UNDER_WAY {
+            let waiting = std::mem::take(&mut led_show.mailbox);
             self.decide_batch(at, show, waiting);
         }
     }
@@ -46,10 +46,10 @@ impl World {
         let clock = wall(self.now, skew);
         let Some(process) = self.processes.get_mut(&at) else { return };
         let run_id = process.run_id();
-        let Some(hosted) = process.hosted.get_mut(&show) else { return };
-        let Some(states) = &mut hosted.states else { return };
+        let Some(led_show) = process.led_shows.get_mut(&show) else { return };
+        let Some(states) = &mut led_show.states else { return };
         let now = clock.max(states.decided.last_at);
-        let seq = hosted.log.len() as u64 + 1;
+        let seq = led_show.log.len() as u64 + 1;
         let (mut groups, mut waiting) = (Vec::new(), Vec::new());
         let mut wrong = None;
         let mut into = |states: &mut States, group: CommandRecord, groups: &mut Vec<Rc<CommandRecord>>| {
@@ -101,7 +101,7 @@ impl World {
             return;
         }
         if groups.is_empty() {
-            if let Some(last) = hosted.under_way.back_mut() {
+            if let Some(last) = led_show.under_way.back_mut() {
                 // These answers depend on entries that are not committed yet.
                 last.waiting.extend(waiting);
             } else {
@@ -110,12 +110,12 @@ impl World {
             return;
         }
         let payload = Payload::new(groups.clone());
-        let ballot = hosted.leader.ballot();
-        let before = hosted.log.last().map(Entry::mark).unwrap_or_default();
+        let ballot = led_show.leader.ballot();
+        let before = led_show.log.last().map(Entry::mark).unwrap_or_default();
         let entry = before.next(ballot, payload.clone());
-        let Ok((_, effects)) = hosted.leader.propose(payload) else { return };
-        hosted.log.push(entry);
-        hosted.under_way.push_back(Batch { seq, groups, waiting });
+        let Ok((_, effects)) = led_show.leader.propose(payload) else { return };
+        led_show.log.push(entry);
+        led_show.under_way.push_back(Batch { seq, groups, waiting });
         self.carry_out(at, show, effects);
     }
 
@@ -124,13 +124,13 @@ impl World {
         self.counts.add("lead: committed");
         self.acknowledge(run_id.at, show, upto);
         loop {
-            let hosted = self.processes.get_mut(&run_id.at).and_then(|p| p.hosted.get_mut(&show));
-            let Some(hosted) = hosted else { return };
-            if hosted.under_way.front().is_none_or(|batch| batch.seq > upto) {
+            let led_show = self.processes.get_mut(&run_id.at).and_then(|p| p.led_shows.get_mut(&show));
+            let Some(led_show) = led_show else { return };
+            if led_show.under_way.front().is_none_or(|batch| batch.seq > upto) {
                 return;
             }
-            let Some(batch) = hosted.under_way.pop_front() else { return };
-            if let Some(states) = &mut hosted.states
+            let Some(batch) = led_show.under_way.pop_front() else { return };
+            if let Some(states) = &mut led_show.states
                 && Rc::make_mut(&mut states.committed).apply(batch.seq, &batch.groups).is_err()
             {
                 self.fail("S1", format!("show {show}: a committed entry does not apply"));
@@ -150,14 +150,15 @@ impl World {
         if no.is_empty() {
             return;
         }
-        let Some(hosted) = self.processes.get_mut(&run_id.at).and_then(|p| p.hosted.get_mut(&show)) else {
+        let Some(led_show) = self.processes.get_mut(&run_id.at).and_then(|p| p.led_shows.get_mut(&show))
+        else {
             return;
         };
-        hosted.unproven.extend(no);
+        led_show.unproven.extend(no);
         self.prove(run_id.at, show);
         let now = self.now;
-        let waits = |hosted: &Hosted| !hosted.unproven.is_empty();
-        if self.processes[&run_id.at].hosted.get(&show).is_some_and(waits) {
+        let waits = |led_show: &LedShow| !led_show.unproven.is_empty();
+        if self.processes[&run_id.at].led_shows.get(&show).is_some_and(waits) {
             self.counts.add("lead: refusal waits for proof");
             self.on_leader(run_id.at, show, |leader| {
                 leader.clock(now);
@@ -171,10 +172,12 @@ impl World {
         let now = self.now;
         let Some(process) = self.processes.get_mut(&at).filter(|process| process.is_up) else { return };
         let run_id = process.run_id();
-        let Some(hosted) = process.hosted.get_mut(&show).filter(|hosted| !hosted.unproven.is_empty()) else {
+        let Some(led_show) =
+            process.led_shows.get_mut(&show).filter(|led_show| !led_show.unproven.is_empty())
+        else {
             return;
         };
-        let Hosted { leader, unproven, .. } = hosted;
+        let LedShow { leader, unproven, .. } = led_show;
         let is_proven = |waiting: &mut Waiting| leader.holds_lease(now, now - waiting.since);
         let proven: Vec<Waiting> = unproven.extract_if(.., is_proven).collect();
         let old: Vec<Waiting> = unproven.extract_if(.., |waiting| now > waiting.since + LEASE).collect();
@@ -192,8 +195,8 @@ impl World {
     /// Checks that a leader that refuses, or answers a read without a stamp, knows everything that was
     /// committed by `at`.
     pub fn check_known(&mut self, run_id: ProcessRun, show: u8, at: Ms) {
-        let Some(hosted) = self.processes[&run_id.at].hosted.get(&show) else { return };
-        let (known, ballot) = (hosted.leader.committed(), hosted.leader.ballot());
+        let Some(led_show) = self.processes[&run_id.at].led_shows.get(&show) else { return };
+        let (known, ballot) = (led_show.leader.committed(), led_show.leader.ballot());
         let missing = self.truths[usize::from(show)].missing_since(known);
         if let Some(missing) = missing.filter(|missing| *missing < at) {
             let why = format!(
@@ -204,8 +207,8 @@ impl World {
     }
 
     fn answer_all(&mut self, run_id: ProcessRun, show: u8, at: u64, all: Vec<Waiting>) {
-        let Some(hosted) = self.processes[&run_id.at].hosted.get(&show) else { return };
-        let epoch = hosted.leader.ballot().epoch;
+        let Some(led_show) = self.processes[&run_id.at].led_shows.get(&show) else { return };
+        let epoch = led_show.leader.ballot().epoch;
         let response: Vec<(ReplyTo, ShowAnswer)> = all
             .into_iter()
             .map(|Waiting { reply_to, answer, .. }| {
@@ -215,7 +218,7 @@ impl World {
                         ShowAnswer::Done { epoch, seq: at, index, repeated }
                     }
                     Answer::Before { seq, index } => {
-                        let entry = usize::try_from(seq).ok().and_then(|seq| hosted.log.get(seq - 1));
+                        let entry = usize::try_from(seq).ok().and_then(|seq| led_show.log.get(seq - 1));
                         match entry.and_then(|entry| entry.payload.groups().get(index as usize)) {
                             Some(_) => ShowAnswer::Done { epoch, seq, index, repeated: true },
                             None => ShowAnswer::Unknown,

@@ -15,7 +15,7 @@ use show::{
 use crate::event::{
     Event, Place, ProcessPlace, ProcessRun, ProviderAnswer, ProviderCall, ProviderRecord, ShowAnswer,
 };
-use crate::host::ReplyTo;
+use crate::leaders::ReplyTo;
 use crate::process::wall;
 use crate::world::World;
 
@@ -53,9 +53,9 @@ pub enum Job {
 
 impl World {
     fn committed_show(&self, at: ProcessPlace, show: u8) -> Option<&Show> {
-        let hosted = self.processes.get(&at)?.hosted.get(&show)?;
-        let is_committed = hosted.leader.committed() > 0;
-        hosted.states.as_ref().filter(|_| is_committed).map(|states| states.committed.as_ref())
+        let led_show = self.processes.get(&at)?.led_shows.get(&show)?;
+        let is_committed = led_show.leader.committed() > 0;
+        led_show.states.as_ref().filter(|_| is_committed).map(|states| states.committed.as_ref())
     }
 
     /// Starts the payments and refunds that were just committed.

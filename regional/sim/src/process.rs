@@ -14,9 +14,9 @@ use replication::{Ballots, Limits, Recovery};
 use crate::event::{
     Event, Message, Ms, Operation, Place, ProcessEvent, ProcessPlace, ProcessRun, StoreWork, ToRegistry,
 };
-use crate::host::{Hosted, ReplyTo};
 use crate::jobs::Job;
 use crate::kind::{BrokenRule, Sim};
+use crate::leaders::{LedShow, ReplyTo};
 use crate::view::View;
 use crate::world::World;
 
@@ -38,7 +38,7 @@ pub struct Process {
     /// The highest attempt in the refusals that the process received.
     pub beyond: u64,
     pub connection: Option<Connection>,
-    pub hosted: BTreeMap<u8, Hosted>,
+    pub led_shows: BTreeMap<u8, LedShow>,
     pub recoveries: BTreeMap<u8, (Recovery<Sim>, Ms)>,
     /// When the process may next try to lead each show.
     pub rests: BTreeMap<u8, Ms>,
@@ -68,7 +68,7 @@ impl Process {
             ballots: Ballots::new(0, BrokenRule(None)),
             beyond: 0,
             connection: None,
-            hosted: BTreeMap::new(),
+            led_shows: BTreeMap::new(),
             recoveries: BTreeMap::new(),
             rests: BTreeMap::new(),
             wrote: false,
@@ -103,7 +103,7 @@ impl World {
     pub fn kill(&mut self, at: ProcessPlace) {
         let Some(process) = self.processes.get_mut(&at) else { return };
         process.is_up = false;
-        process.hosted.clear();
+        process.led_shows.clear();
         process.jobs.clear();
         process.recoveries.clear();
         self.trace.log(self.now, || format!("killed {at:?}"));
@@ -113,7 +113,7 @@ impl World {
     /// The process's session has ended: it stops leading at once, and starts a new life.
     fn begin_anew(&mut self, at: ProcessPlace) {
         self.counts.add("process: session ended");
-        let shows: Vec<u8> = self.processes[&at].hosted.keys().copied().collect();
+        let shows: Vec<u8> = self.processes[&at].led_shows.keys().copied().collect();
         for show in shows {
             self.stand_down(at, show);
         }
@@ -269,7 +269,7 @@ impl World {
             return;
         }
         let known: Vec<(u8, u64, bool)> = process
-            .hosted
+            .led_shows
             .keys()
             .filter_map(|no| process.view.shows.get(no).map(|r| (*no, r.epoch, !r.prior.is_empty())))
             .collect();

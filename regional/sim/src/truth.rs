@@ -82,10 +82,10 @@ impl World {
 
     /// A leader reports that all entries up to `upto` are committed.
     pub fn acknowledge(&mut self, at_process: ProcessPlace, show: u8, upto: u64) {
-        let Some(hosted) = self.processes[&at_process].hosted.get(&show) else { return };
-        let ballot = hosted.leader.ballot();
+        let Some(led_show) = self.processes[&at_process].led_shows.get(&show) else { return };
+        let ballot = led_show.leader.ballot();
         let truth = &mut self.truths[usize::from(show)];
-        let log = &hosted.log[..usize::try_from(upto).unwrap_or(0).min(hosted.log.len())];
+        let log = &led_show.log[..usize::try_from(upto).unwrap_or(0).min(led_show.log.len())];
         let Some(last) = log.last() else { return };
         self.trace.mix(last.digest);
         let mut wrong: Option<(&'static str, String)> = None;

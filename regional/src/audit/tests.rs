@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use common::UserId;
 use common::proto::audit::Line as SentLine;
-use engine::host::{CommandResult, LeaderError};
+use engine::leaders::{CommandResult, LeaderError};
 use engine::testing::{database, owned_by, show};
 use raft::client::{Refused, RegistryError};
 use serde_json::{Value, json};

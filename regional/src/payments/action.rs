@@ -8,7 +8,7 @@ use axum::response::Response;
 use common::authz::Authorized;
 use common::http::{Json, Path};
 use common::{PaymentId, Problem};
-use engine::host::ShowHandle;
+use engine::leaders::ShowHandle;
 use show::{Owned, Payment};
 
 use super::http::load_payment;
@@ -27,13 +27,13 @@ pub(super) fn check_return_url(url: &str) -> Result<(), Problem> {
 /// Journals the provider's state of a payment, unless the payment has an outcome.
 pub(super) async fn query_provider(
     app: &App,
-    host: ShowHandle,
+    handle: ShowHandle,
     payment: &Owned<Payment>,
 ) -> Result<Progress, Problem> {
     if !payment.is_open() {
-        return Ok(Progress { host, action_url: None });
+        return Ok(Progress { handle, action_url: None });
     }
-    saga::settle_after_hint(app, &host, payment).await.map_err(|error| match error {
+    saga::settle_after_hint(app, &handle, payment).await.map_err(|error| match error {
         SettlementError::Leader(error) => error.into(),
         _ => Problem::unavailable("provider-unavailable", "the payment provider does not respond", 5),
     })
@@ -53,11 +53,11 @@ pub async fn refresh(
     authorized: Authorized,
     Path(id): Path<PaymentId>,
 ) -> Result<Response, Problem> {
-    let (host, payment) = load_payment(&app, &authorized, id).await?;
-    let Progress { host, action_url } = query_provider(&app, host, &payment).await?;
-    let view = host.read(|show| PaymentView {
+    let (handle, payment) = load_payment(&app, &authorized, id).await?;
+    let Progress { handle, action_url } = query_provider(&app, handle, &payment).await?;
+    let view = handle.read(|show| PaymentView {
         action: PaymentAction::of(show, id, action_url),
         ..PaymentView::of(show, show.payments.get(&id).unwrap_or(payment.with_id()))
     });
-    Ok(with_show_headers(&host, Json(view)))
+    Ok(with_show_headers(&handle, Json(view)))
 }

@@ -6,7 +6,7 @@ use common::authz::{Authorized, Permission};
 use common::http::{Json, Page, Path, Query, RequiredIdempotencyKey};
 use common::problem::ProblemDetails;
 use common::{Amount, Money, PaymentId, Problem, RefundId, ReservationId};
-use engine::host::ShowHandle;
+use engine::leaders::ShowHandle;
 use http::{HeaderValue, StatusCode, header};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -163,62 +163,62 @@ async fn carry_out(
     request: CommandRequest,
     return_url: Option<&str>,
 ) -> Result<Response, ErrorResponse> {
-    let CommandOutcome { host, group, repeated } = send_command(app, id.show(), request).await?;
-    let payment = group.as_deref().and_then(|group| started(&host, group));
+    let CommandOutcome { handle, group, repeated } = send_command(app, id.show(), request).await?;
+    let payment = group.as_deref().and_then(|group| started(&handle, group));
     let payment = payment.ok_or_else(|| Problem::internal("a payment left no event"))?;
     if payment.first().is_some() {
         // The first response may have been lost, and only the provider stores the action.
-        let Progress { host, action_url } = action::query_provider(app, host, &payment).await?;
-        return Ok(answer(&host, &payment, action_url, repeated));
+        let Progress { handle, action_url } = action::query_provider(app, handle, &payment).await?;
+        return Ok(answer(&handle, &payment, action_url, repeated));
     }
     let Some(_under_way) = app.begin_payment(payment.id) else {
         let detail = "a request with this key is being carried out; wait for its answer";
-        return Err(with_show_headers(&host, Problem::conflict("idempotency-key-in-flight", detail)).into());
+        return Err(with_show_headers(&handle, Problem::conflict("idempotency-key-in-flight", detail)).into());
     };
     let settled = if repeated {
         // The process that started the payment has stopped, so it is unknown whether the provider was called.
-        saga::settle(app, &host, &payment, Timestamp::now()).await
+        saga::settle(app, &handle, &payment, Timestamp::now()).await
     } else {
-        saga::charge(app, &host, &payment, return_url).await
+        saga::charge(app, &handle, &payment, return_url).await
     };
     match settled {
-        Ok(Progress { host, action_url }) => {
+        Ok(Progress { handle, action_url }) => {
             let payment =
-                host.read(|show| show.payments.get(&payment.id).map(WithId::to_owned)).unwrap_or(payment);
-            Ok(answer(&host, &payment, action_url, repeated))
+                handle.read(|show| show.payments.get(&payment.id).map(WithId::to_owned)).unwrap_or(payment);
+            Ok(answer(&handle, &payment, action_url, repeated))
         }
         Err(SettlementError::Leader(error)) => Err(error.into()),
         Err(error) => {
             tracing::warn!(payment = %payment.id, %error, "cannot settle a payment yet, will retry");
-            Ok(answer(&host, &payment, None, repeated))
+            Ok(answer(&handle, &payment, None, repeated))
         }
     }
 }
 
 /// The payment that a group of events started, in its present state.
-fn started(host: &ShowHandle, group: &CommandRecord) -> Option<Owned<Payment>> {
+fn started(handle: &ShowHandle, group: &CommandRecord) -> Option<Owned<Payment>> {
     let id = group.events.iter().find_map(|event| match event {
         Event::PaymentStarted { payment, .. } => Some(*payment),
         _ => None,
     })?;
-    host.read(|show| show.payments.get(&id).map(WithId::to_owned))
+    handle.read(|show| show.payments.get(&id).map(WithId::to_owned))
 }
 
 /// The payment's first result, or its present state if there is no result yet.
 fn answer(
-    host: &ShowHandle,
+    handle: &ShowHandle,
     payment: &Owned<Payment>,
     action_url: Option<String>,
     repeated: bool,
 ) -> Response {
     let first = payment.first().unwrap_or(FirstResult::Pending);
-    let view = host.read(|show| PaymentView {
+    let view = handle.read(|show| PaymentView {
         action: PaymentAction::of(show, payment.id, action_url),
         ..PaymentView::first(show, payment.with_id(), &first)
     });
     let response = match first {
         FirstResult::Failed { reason, declined: true } => with_show_headers(
-            host,
+            handle,
             Problem::new(StatusCode::PAYMENT_REQUIRED, "payment-declined", "the payment was declined")
                 .with("reason", reason)
                 .with("payment_id", payment.id),
@@ -231,7 +231,7 @@ fn answer(
         _ => {
             let location = HeaderValue::from_str(&format!("/v1/payments/{}", payment.id));
             let location = location.expect("ids are visible ASCII");
-            with_show_headers(host, (StatusCode::CREATED, [(header::LOCATION, location)], Json(view)))
+            with_show_headers(handle, (StatusCode::CREATED, [(header::LOCATION, location)], Json(view)))
         }
     };
     if repeated { mark_replayed(response) } else { response }
@@ -261,9 +261,9 @@ async fn options(
     authorized: Authorized,
     Path(id): Path<ReservationId>,
 ) -> Result<Response, Problem> {
-    let (host, _) = load_authorized(&app, &authorized, id).await?;
+    let (handle, _) = load_authorized(&app, &authorized, id).await?;
     let provider = app.provider.as_stripe().map_or(ProviderName::Test, |_| ProviderName::Stripe);
-    Ok(with_show_headers(&host, Json(PaymentOptions { provider })))
+    Ok(with_show_headers(&handle, Json(PaymentOptions { provider })))
 }
 
 /// List a reservation's payments
@@ -277,12 +277,12 @@ async fn of_reservation(
     authorized: Authorized,
     Path(id): Path<ReservationId>,
 ) -> Result<Response, Problem> {
-    let (host, reservation) = load_authorized(&app, &authorized, id).await?;
-    let items: Vec<PaymentView> = host.read(|show| {
+    let (handle, reservation) = load_authorized(&app, &authorized, id).await?;
+    let items: Vec<PaymentView> = handle.read(|show| {
         let payments = show.payments_of(&reservation);
         payments.map(|payment| PaymentView::of(show, payment)).collect()
     });
-    Ok(with_show_headers(&host, Json(Page { items, next_cursor: None })))
+    Ok(with_show_headers(&handle, Json(Page { items, next_cursor: None })))
 }
 
 /// Read a payment
@@ -296,9 +296,9 @@ async fn read(
     authorized: Authorized,
     Path(id): Path<PaymentId>,
 ) -> Result<Response, Problem> {
-    let (host, payment) = load_payment(&app, &authorized, id).await?;
-    let view = host.read(|show| PaymentView::of(show, payment.with_id()));
-    Ok(with_show_headers(&host, Json(view)))
+    let (handle, payment) = load_payment(&app, &authorized, id).await?;
+    let view = handle.read(|show| PaymentView::of(show, payment.with_id()));
+    Ok(with_show_headers(&handle, Json(view)))
 }
 
 /// The payment, if the caller may read it.
@@ -307,17 +307,17 @@ pub(super) async fn load_payment(
     authorized: &Authorized,
     id: PaymentId,
 ) -> Result<(ShowHandle, Owned<Payment>), Problem> {
-    let host = app.show_handle(id.show(), "payment").await?;
-    let found = host.read(|show| {
+    let handle = app.show_handle(id.show(), "payment").await?;
+    let found = handle.read(|show| {
         let payment = show.payments.get(&id)?;
         let owner = access::owner(app, authorized, id.show(), &show.reservation_of(&payment));
         Some((payment.to_owned(), owner))
     });
     let Some((payment, owner)) = found else {
-        return Err(host.if_current(Problem::not_found("payment")).await);
+        return Err(handle.if_current(Problem::not_found("payment")).await);
     };
     authorized.require_owner(owner, "payment")?;
-    Ok((host, payment))
+    Ok((handle, payment))
 }
 
 const PAYMENTS: &str = "
@@ -395,22 +395,22 @@ async fn refund(
     Json(body): Json<RefundRequest>,
 ) -> Result<Response, ErrorResponse> {
     let show = payment.show();
-    let host = app.show_handle(show, "payment").await?;
-    let amount = amount(&host, &body)?;
+    let handle = app.show_handle(show, "payment").await?;
+    let amount = amount(&handle, &body)?;
     let id = RefundId::new(show, Timestamp::now(), rand::random());
     let reason = common::text::clean(&body.reason);
     let command = Command::Refund(NewRefund { id, payment, amount, reason });
     if dry.dry_run == Some(true) {
-        return match refund_quote(&host, payment, command) {
+        return match refund_quote(&handle, payment, command) {
             Ok(quoted) => Ok(quoted),
-            Err(problem) => Err(with_show_headers(&host, host.if_current(problem).await).into()),
+            Err(problem) => Err(with_show_headers(&handle, handle.if_current(problem).await).into()),
         };
     }
     let RequiredIdempotencyKey(key) = key?;
     let caller = CallerContext::new(&authorized, origin, true);
     let operation = format!("POST /v1/payments/{payment}/refunds");
     let request = caller.request(command, Some(&key), &operation, &body)?;
-    let CommandOutcome { host, group, repeated } = send_command(&app, show, request).await?;
+    let CommandOutcome { handle, group, repeated } = send_command(&app, show, request).await?;
     let id = group.as_deref().and_then(|group| {
         group.events.iter().find_map(|event| match event {
             Event::RefundStarted { refund, .. } => Some(*refund),
@@ -418,21 +418,21 @@ async fn refund(
         })
     });
     let id = id.ok_or_else(|| Problem::internal("a refund left no event"))?;
-    if let Err(stuck) = saga::execute_refund(&app, &host, id, repeated).await {
+    if let Err(stuck) = saga::execute_refund(&app, &handle, id, repeated).await {
         // The refund is committed as started, and the reconciler completes it.
         tracing::warn!(refund = %id, %stuck, "cannot complete a refund now, the reconciler will retry");
     }
-    let view = host.read(|show| show.refunds.get(&id).map(|refund| RefundView::of(show, refund)));
+    let view = handle.read(|show| show.refunds.get(&id).map(|refund| RefundView::of(show, refund)));
     let view = view.ok_or_else(|| Problem::internal("a refund is not in its show"))?;
-    let response = with_show_headers(&host, (StatusCode::CREATED, Json(view)));
+    let response = with_show_headers(&handle, (StatusCode::CREATED, Json(view)));
     Ok(if repeated { mark_replayed(response) } else { response })
 }
 
 /// Computes what the refund would do, with the same decision as the refund itself, but appends nothing to the
 /// journal.
-fn refund_quote(host: &ShowHandle, payment: PaymentId, command: Command) -> Result<Response, Problem> {
+fn refund_quote(handle: &ShowHandle, payment: PaymentId, command: Command) -> Result<Response, Problem> {
     let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
-    let quote = host.read(|show| match decide(show, &request, Timestamp::now()) {
+    let quote = handle.read(|show| match decide(show, &request, Timestamp::now()) {
         Decision::Do(events) => {
             let amount = events.iter().find_map(|event| match event {
                 Event::RefundStarted { amount, .. } => Some(*amount),
@@ -446,13 +446,13 @@ fn refund_quote(host: &ShowHandle, payment: PaymentId, command: Command) -> Resu
         Decision::Refuse(refusal) => Err(refusal.into()),
         Decision::Already | Decision::Repeat { .. } => Err(Problem::internal("a refund that is none")),
     })?;
-    Ok(with_show_headers(host, Json(quote)))
+    Ok(with_show_headers(handle, Json(quote)))
 }
 
 /// The requested amount in minor units of the show's currency.
-fn amount(host: &ShowHandle, body: &RefundRequest) -> Result<Option<i64>, Problem> {
+fn amount(handle: &ShowHandle, body: &RefundRequest) -> Result<Option<i64>, Problem> {
     if !common::text::is_within(&body.reason, 500) {
         return Err(Problem::invalid("reason", "must be 1 to 500 characters"));
     }
-    owed::minor(body.amount, host.read(|show| show.plan.facts.currency))
+    owed::minor(body.amount, handle.read(|show| show.plan.facts.currency))
 }

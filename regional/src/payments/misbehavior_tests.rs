@@ -48,18 +48,21 @@ async fn a_payment_that_waits_for_the_bank_ends_at_its_deadline() {
     let waiting = customer.pay("2", held.id(), WAITING).await;
     let id: PaymentId = waiting.id().parse().unwrap();
     let app = &office.region.app;
-    let host = app.engine.leaders.get(office.show).await.unwrap();
-    let payment = host.read(|show| show.payments.get(&id).map(WithId::to_owned)).unwrap();
+    let handle = app.engine.leaders.get(office.show).await.unwrap();
+    let payment = handle.read(|show| show.payments.get(&id).map(WithId::to_owned)).unwrap();
     let settle = async |after_mins| {
         let now = Timestamp::now() + SignedDuration::from_mins(after_mins);
-        saga::settle(app, &host, &payment, now).await.unwrap();
+        saga::settle(app, &handle, &payment, now).await.unwrap();
         let body = customer.get(&format!("/v1/payments/{id}")).await.body;
         (body["status"].clone(), body["reason"].clone())
     };
     // The hold lasts ten minutes.
     assert_eq!(settle(9).await, (json!("pending"), Value::Null));
     assert_eq!(settle(10).await, (json!("failed"), json!("expired")));
-    assert!(host.read(|show| show.next_deadline()).is_some(), "the seats become free at the end of the hold");
+    assert!(
+        handle.read(|show| show.next_deadline()).is_some(),
+        "the seats become free at the end of the hold"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -72,10 +75,10 @@ async fn a_refund_that_takes_days_is_sent_once() {
     assert_eq!(canceled.body["refund"]["status"], "pending", "{}", canceled.body);
     let refund: RefundId = canceled.body["refund"]["id"].as_str().unwrap().parse().unwrap();
     let app = &office.region.app;
-    let host = app.engine.leaders.get(office.show).await.unwrap();
+    let handle = app.engine.leaders.get(office.show).await.unwrap();
     let reconcile = async || {
-        saga::execute_refund(app, &host, refund, true).await.unwrap();
-        host.read(|show| show.refunds.get(&refund).unwrap().is_open())
+        saga::execute_refund(app, &handle, refund, true).await.unwrap();
+        handle.read(|show| show.refunds.get(&refund).unwrap().is_open())
     };
     for _ in 0..3 {
         assert!(reconcile().await);
@@ -92,8 +95,8 @@ async fn a_refund_that_takes_days_is_sent_once() {
     office.provider.lose_responses(true);
     customer.send("POST", &format!("{path}/cancel"), "2", json!({})).await;
     office.provider.lose_responses(false);
-    let open = host.read(|show| show.refunds.values().find(|refund| refund.is_open()).map(|r| r.id));
-    saga::execute_refund(app, &host, open.unwrap(), true).await.unwrap();
+    let open = handle.read(|show| show.refunds.values().find(|refund| refund.is_open()).map(|r| r.id));
+    saga::execute_refund(app, &handle, open.unwrap(), true).await.unwrap();
     assert_eq!(office.provider.totals(), (2000, 2000));
 }
 

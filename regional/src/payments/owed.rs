@@ -170,18 +170,18 @@ pub(super) async fn refund_manually(
     }
     let currency = app.show_handle(payment.show(), "payment").await?.read(|show| show.plan.facts.currency);
     request.command = command(minor(body.amount, currency)?);
-    let CommandOutcome { host, group, repeated } = send_command(&app, payment.show(), request).await?;
+    let CommandOutcome { handle, group, repeated } = send_command(&app, payment.show(), request).await?;
     let refunded = group.iter().flat_map(|group| &group.events).find_map(|event| match event {
         Event::RefundedManually { amount, .. } => Some(*amount),
         _ => None,
     });
     let refunded = refunded.ok_or_else(|| Problem::internal("a manual refund left no event"))?;
-    let view = host.read(|show| ManualRefundView {
+    let view = handle.read(|show| ManualRefundView {
         payment_id: payment,
         refunded: show.plan.money(refunded),
         owed: show.plan.money(show.payments.get(&payment).map_or(0, |payment| payment.outstanding())),
     });
-    let response = with_show_headers(&host, (StatusCode::CREATED, Json(view)));
+    let response = with_show_headers(&handle, (StatusCode::CREATED, Json(view)));
     Ok(if repeated { mark_replayed(response) } else { response })
 }
 

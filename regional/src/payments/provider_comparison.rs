@@ -9,7 +9,7 @@
 use std::time::Duration;
 
 use common::{Money, PaymentId, ShowId};
-use engine::host::LeaderError;
+use engine::leaders::LeaderError;
 use jiff::{SignedDuration, Timestamp};
 use show::steps::ChargeStatus;
 use show::{Payment, PaymentStatus, Show, WithId};
@@ -163,7 +163,7 @@ impl ProviderComparison {
         listed: &ListedCharge,
         found: &mut Differences,
     ) -> Result<(), SettlementError> {
-        let host = match self.app.engine.leaders.get(id.show()).await {
+        let handle = match self.app.engine.leaders.get(id.show()).await {
             Err(LeaderError::NoShow) => {
                 let amount = listed.amount.saturating_sub(listed.refunded);
                 if amount > 0 {
@@ -174,7 +174,7 @@ impl ProviderComparison {
                 let listing = stray::add_stray(&self.app, id, Money::new(amount, listed.currency), reason);
                 return listing.await.map_err(SettlementError::Database);
             }
-            host => host?,
+            handle => handle?,
         };
         let look = |show: &Show| {
             let payment = show.payments.get(&id);
@@ -183,7 +183,7 @@ impl ProviderComparison {
                 .is_some_and(|_| show.refunds.values().any(|r| r.is_open() && show.payment_of(&r).id == id));
             (verdict(payment.as_deref(), giving_back, listed), payment.map(WithId::to_owned))
         };
-        let (verdict, payment) = host.read(look);
+        let (verdict, payment) = handle.read(look);
         if let Some(payment) = payment.as_ref().filter(|_| listed.is_disputed) {
             saga::record_dispute(&self.app, payment.into()).await?;
         }
@@ -191,11 +191,11 @@ impl ProviderComparison {
             (Verdict::NotJournaled, Some(payment)) => {
                 found.not_journaled += 1;
                 tracing::warn!(payment = %id, status = ?payment.status, "the journal lacks a capture of the provider");
-                saga::settle_after_hint(&self.app, &host, &payment).await.map(drop)
+                saga::settle_after_hint(&self.app, &handle, &payment).await.map(drop)
             }
             (Verdict::Stray, _) => {
                 // Another process may lead the show now and know the payment.
-                host.prove_current().await?;
+                handle.prove_current().await?;
                 found.stray += 1;
                 let amount = listed.amount.saturating_sub(listed.refunded);
                 tracing::error!(payment = %id, amount, "the provider has a payment that no journal contains; refunding it");
@@ -203,9 +203,9 @@ impl ProviderComparison {
                 saga::refund_unknown_payment(&self.app, target, amount).await
             }
             (Verdict::Differs, Some(payment)) => {
-                host.prove_current().await?;
+                handle.prove_current().await?;
                 // A bank can return refunded money days later.
-                if saga::recheck_refunds(&self.app, &host, (&payment).into()).await? {
+                if saga::recheck_refunds(&self.app, &handle, (&payment).into()).await? {
                     return Ok(());
                 }
                 found.differing += 1;

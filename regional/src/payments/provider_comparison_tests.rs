@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 
 use common::{Money, RefundId, ReservationId};
-use engine::host::CommandResult;
+use engine::leaders::CommandResult;
 use engine::testing::{database, owned_by, reserve_seat, show};
 use show::refund_steps::Refunded;
 use show::steps::{Charge, ProviderError};
@@ -114,8 +114,8 @@ async fn begun(app: &App, show: ShowId, seat: &str) -> (PaymentId, i64) {
     let chance = rand::random();
     let start = StartPayment { id, reservation, method: Method::Card, token, chance };
     execute(app, show, Command::StartPayment(start)).await;
-    let host = app.engine.leaders.get(show).await.unwrap();
-    (id, host.read(|show| show.payments.get(&id).unwrap().amount))
+    let handle = app.engine.leaders.get(show).await.unwrap();
+    (id, handle.read(|show| show.payments.get(&id).unwrap().amount))
 }
 
 async fn settled(app: &App, id: PaymentId, outcome: Outcome) {
@@ -157,9 +157,9 @@ async fn unrecorded_charges_are_found_and_unexplained_differences_are_counted() 
     assert_eq!(young, Differences::default(), "young payments are not compared");
     let found = sweep.pass(Timestamp::now()).await.unwrap();
     assert_eq!(found, Differences { not_journaled: 2, stray: 1, differing: 1 });
-    let host = app.engine.leaders.get(id).await.unwrap();
+    let handle = app.engine.leaders.get(id).await.unwrap();
     for payment in [open, late] {
-        let (status, unclaimed, refunded) = host
+        let (status, unclaimed, refunded) = handle
             .read(|show| show.payments.get(&payment).map(|p| (p.status, p.unclaimed, p.refunded)))
             .unwrap();
         assert_ne!(status, PaymentStatus::Failed);
@@ -171,7 +171,7 @@ async fn unrecorded_charges_are_found_and_unexplained_differences_are_counted() 
     assert_eq!(books.refunded(stray), price, "a payment without a reservation is refunded");
     assert_eq!(books.refunded(differing), 1, "differing amounts are left to an operator");
     let returned = |show: &Show| show.strays.iter().copied().collect::<Vec<_>>();
-    assert_eq!(host.read(returned), [stray], "the journal contains the refund");
+    assert_eq!(handle.read(returned), [stray], "the journal contains the refund");
     let again = sweep.pass(Timestamp::now()).await.unwrap();
     assert_eq!(again, Differences { not_journaled: 0, stray: 0, differing: 1 });
 }
@@ -196,8 +196,8 @@ async fn an_unknown_charge_is_refunded_once_under_one_key_despite_retries() {
         sweep.pass(Timestamp::now()).await.unwrap();
         assert_eq!(books.refunded(stray), 700);
     }
-    let host = app.engine.leaders.get(id).await.unwrap();
-    assert_eq!(host.read(|show| (show.seq, show.strays.len())), (seq, 1), "it is journaled only once");
+    let handle = app.engine.leaders.get(id).await.unwrap();
+    assert_eq!(handle.read(|show| (show.seq, show.strays.len())), (seq, 1), "it is journaled only once");
 }
 
 #[test]

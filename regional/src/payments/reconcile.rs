@@ -6,7 +6,7 @@ use std::collections::{HashMap, HashSet};
 use std::time::{Duration, Instant};
 
 use common::{PaymentId, RefundId, ShowId};
-use engine::host::{CommandResult, LeaderError};
+use engine::leaders::{CommandResult, LeaderError};
 use futures::StreamExt;
 use jiff::{SignedDuration, Timestamp};
 use show::steps::{Waiting, waiting};
@@ -46,7 +46,7 @@ const CANCELED_AT_ONCE: usize = 200;
 pub async fn cancel_remaining(app: App, show: ShowId) {
     loop {
         let command = Command::CancelRest { limit: CANCELED_AT_ONCE, chance: rand::random() };
-        let (host, answer) = match app
+        let (handle, answer) = match app
             .engine
             .leaders
             .execute(show, CommandRequest { command, by: None, key: None, trace: None, from: None })
@@ -62,7 +62,7 @@ pub async fn cancel_remaining(app: App, show: ShowId) {
         });
         futures::stream::iter(refunds)
             .for_each_concurrent(8, async |refund| {
-                report(&refund, saga::execute_refund(&app, &host, refund, false).await)
+                report(&refund, saga::execute_refund(&app, &handle, refund, false).await)
             })
             .await;
     }
@@ -140,15 +140,15 @@ impl Reconciler {
     /// Finds the open payments and refunds of a show. Leading the show also ends its expired holds. If another
     /// process leads it, that process handles them.
     async fn look(&self, show: ShowId) -> OpenWork {
-        let host = match self.app.engine.leaders.get(show).await {
-            Ok(host) => host,
+        let handle = match self.app.engine.leaders.get(show).await {
+            Ok(handle) => handle,
             Err(why) => {
                 report(&show, Err(why.into()));
                 return OpenWork { show, payments: Vec::new(), refunds: Vec::new(), is_called_off: false };
             }
         };
         let late = Timestamp::now() - LATE;
-        host.read(|state| {
+        handle.read(|state| {
             let Waiting { payments, refunds, called_off } = waiting(state, late);
             let refunds = refunds.iter().filter_map(|id| Some((*id, state.refunds.get(id)?.at.time())));
             OpenWork { show, payments, refunds: refunds.collect(), is_called_off: called_off }
@@ -157,10 +157,10 @@ impl Reconciler {
 
     async fn settle(&self, id: PaymentId) {
         let settled = async {
-            let host = self.app.engine.leaders.get(id.show()).await?;
-            match host.read(|show| show.payments.get(&id).map(WithId::to_owned)) {
+            let handle = self.app.engine.leaders.get(id.show()).await?;
+            match handle.read(|show| show.payments.get(&id).map(WithId::to_owned)) {
                 Some(payment) if payment.is_open() => {
-                    saga::settle(&self.app, &host, &payment, Timestamp::now()).await.map(drop)
+                    saga::settle(&self.app, &handle, &payment, Timestamp::now()).await.map(drop)
                 }
                 _ => Ok(()),
             }
@@ -170,8 +170,8 @@ impl Reconciler {
 
     async fn execute_refund(&self, id: RefundId) {
         let given = async {
-            let host = self.app.engine.leaders.get(id.show()).await?;
-            saga::execute_refund(&self.app, &host, id, true).await
+            let handle = self.app.engine.leaders.get(id.show()).await?;
+            saga::execute_refund(&self.app, &handle, id, true).await
         };
         report(&id, given.await);
     }

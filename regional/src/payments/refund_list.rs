@@ -24,16 +24,16 @@ pub(super) async fn of_payment(
     authorized: Authorized,
     Path(id): Path<PaymentId>,
 ) -> Result<Response, Problem> {
-    let host = app.show_handle(id.show(), "payment").await?;
-    let found = host.read(|show| {
+    let handle = app.show_handle(id.show(), "payment").await?;
+    let found = handle.read(|show| {
         let payment = show.payments.get(&id)?;
         let owner = access::owner(&app, &authorized, id.show(), &show.reservation_of(&payment));
         let refunds = show.refunds.values().filter(|refund| show.payment_of(refund).id == id);
         Some((refunds.map(|refund| RefundView::of(show, refund)).collect(), owner))
     });
     let Some((items, owner)) = found else {
-        return Err(host.if_current(Problem::not_found("payment")).await);
+        return Err(handle.if_current(Problem::not_found("payment")).await);
     };
     authorized.require_owner(owner, "payment")?;
-    Ok(with_show_headers(&host, Json(Page { items, next_cursor: None })))
+    Ok(with_show_headers(&handle, Json(Page { items, next_cursor: None })))
 }

@@ -2,7 +2,7 @@
 //! webhook and the reconciler all use the same steps, which may run in any order and be repeated.
 
 use common::{Money, PaymentId, RefundId, ShowBound, ShowId};
-use engine::host::{CommandResult, LeaderError, ShowHandle};
+use engine::leaders::{CommandResult, LeaderError, ShowHandle};
 use jiff::Timestamp;
 use show::refund_steps::{RefundCall, RefundNext, RefundSteps, Refunded};
 use show::steps::{Call, Next, ProviderError, Steps, goes_back_by_provider};
@@ -26,7 +26,7 @@ pub enum SettlementError {
 /// The result of the calls for one payment.
 pub struct Progress {
     /// The leader that has journaled the result.
-    pub host: ShowHandle,
+    pub handle: ShowHandle,
     /// The page on which the customer continues the payment.
     pub action_url: Option<String>,
 }
@@ -34,14 +34,14 @@ pub struct Progress {
 /// Charges a payment whose start was just committed, and journals the outcome.
 pub async fn charge(
     app: &App,
-    host: &ShowHandle,
+    handle: &ShowHandle,
     payment: &Owned<Payment>,
     return_url: Option<&str>,
 ) -> Result<Progress, SettlementError> {
     let Some(stripe) = app.provider.as_stripe() else {
-        return run_steps(app, host, payment, return_url, Steps::charge()).await;
+        return run_steps(app, handle, payment, return_url, Steps::charge()).await;
     };
-    let sale = host.read(|show| Sale {
+    let sale = handle.read(|show| Sale {
         payment: payment.id,
         amount: show.plan.money(payment.amount),
         cinema: show.plan.facts.cinema,
@@ -59,13 +59,13 @@ pub async fn charge(
             Outcome::NotPrepared { reason }
         }
     };
-    let host = journal(app, payment.id, outcome).await?;
+    let handle = journal(app, payment.id, outcome).await?;
     // The reconciler or another request may have ended the payment before its reference was committed.
-    match host.read(|show| show.payments.get(&payment.id).map(WithId::to_owned)) {
+    match handle.read(|show| show.payments.get(&payment.id).map(WithId::to_owned)) {
         Some(prepared) if prepared.is_open() => {
-            run_steps(app, &host, &prepared, return_url, Steps::charge()).await
+            run_steps(app, &handle, &prepared, return_url, Steps::charge()).await
         }
-        _ => Ok(Progress { host, action_url: None }),
+        _ => Ok(Progress { handle, action_url: None }),
     }
 }
 
@@ -74,32 +74,34 @@ pub async fn charge(
 /// can charge it later.
 pub async fn settle(
     app: &App,
-    host: &ShowHandle,
+    handle: &ShowHandle,
     payment: &Owned<Payment>,
     now: Timestamp,
 ) -> Result<Progress, SettlementError> {
-    let steps = host.read(|show| Steps::settle(show, payment, now));
-    run_steps(app, host, payment, None, steps).await
+    let steps = handle.read(|show| Steps::settle(show, payment, now));
+    run_steps(app, handle, payment, None, steps).await
 }
 
 /// Queries the provider after a hint that a payment has changed, and journals the payment's state there.
 pub async fn settle_after_hint(
     app: &App,
-    host: &ShowHandle,
+    handle: &ShowHandle,
     payment: &Owned<Payment>,
 ) -> Result<Progress, SettlementError> {
-    run_steps(app, host, payment, None, Steps::hinted()).await
+    run_steps(app, handle, payment, None, Steps::hinted()).await
 }
 
 /// Cancels a pending payment at the provider, because the customer tries another way to pay, or wants other seats.
 /// Returns whether the payment has an outcome now. It may be that the payment has just succeeded.
-pub async fn give_up(app: &App, host: &ShowHandle, id: PaymentId) -> bool {
+pub async fn give_up(app: &App, handle: &ShowHandle, id: PaymentId) -> bool {
     // A request of this process is charging the payment at the moment.
     let Some(_under_way) = app.begin_payment(id) else { return false };
-    let Some(payment) = host.read(|show| show.payments.get(&id).map(WithId::to_owned)) else { return false };
-    match run_steps(app, host, &payment, None, Steps::give_up()).await {
-        Ok(Progress { host, .. }) => {
-            host.read(|show| show.payments.get(&id).is_some_and(|payment| !payment.is_open()))
+    let Some(payment) = handle.read(|show| show.payments.get(&id).map(WithId::to_owned)) else {
+        return false;
+    };
+    match run_steps(app, handle, &payment, None, Steps::give_up()).await {
+        Ok(Progress { handle, .. }) => {
+            handle.read(|show| show.payments.get(&id).is_some_and(|payment| !payment.is_open()))
         }
         Err(why) => {
             tracing::warn!(payment = %id, %why, "cannot cancel a pending payment now");
@@ -110,12 +112,12 @@ pub async fn give_up(app: &App, host: &ShowHandle, id: PaymentId) -> bool {
 
 async fn run_steps(
     app: &App,
-    host: &ShowHandle,
+    handle: &ShowHandle,
     payment: &Owned<Payment>,
     return_url: Option<&str>,
     (mut steps, mut call): (Steps, Call),
 ) -> Result<Progress, SettlementError> {
-    let (amount, token) = (money(host, payment.amount), payment.token().unwrap_or_default());
+    let (amount, token) = (money(handle, payment.amount), payment.token().unwrap_or_default());
     loop {
         let call_result = match call {
             Call::Charge => app
@@ -137,16 +139,16 @@ async fn run_steps(
                 call = next;
             }
             Next::Journal(outcome) => {
-                return Ok(Progress { host: journal(app, payment.id, outcome).await?, action_url });
+                return Ok(Progress { handle: journal(app, payment.id, outcome).await?, action_url });
             }
-            Next::Nothing => return Ok(Progress { host: host.clone(), action_url }),
+            Next::Nothing => return Ok(Progress { handle: handle.clone(), action_url }),
             Next::Stuck(error) => return Err(error.into()),
         }
     }
 }
 
-fn money(host: &ShowHandle, amount: i64) -> Money {
-    host.read(|show| show.plan.money(amount))
+fn money(handle: &ShowHandle, amount: i64) -> Money {
+    handle.read(|show| show.plan.money(amount))
 }
 
 /// Executes a command that no person requested.
@@ -166,7 +168,7 @@ pub async fn journal(app: &App, payment: PaymentId, outcome: Outcome) -> Result<
     let refund = RefundId::new(show, Timestamp::now(), rand::random());
     let is_result = !matches!(outcome, Outcome::Prepared { .. } | Outcome::Disputed(_));
     let command = Command::SettlePayment { payment, outcome, chance: rand::random(), refund };
-    let (host, answer) = execute(app, show, command).await?;
+    let (handle, answer) = execute(app, show, command).await?;
     let started = match &answer {
         CommandResult::Refused { refusal, .. } => {
             return Err(LeaderError::Broken(format!("{payment} cannot be settled: {refusal:?}")).into());
@@ -177,21 +179,21 @@ pub async fn journal(app: &App, payment: PaymentId, outcome: Outcome) -> Result<
         CommandResult::Already => false,
     };
     let settled =
-        host.read(|show| show.payments.get(&payment).map(|p| (p.status, show.plan.money(p.amount))));
+        handle.read(|show| show.payments.get(&payment).map(|p| (p.status, show.plan.money(p.amount))));
     if let Some((status, amount)) =
         settled.filter(|_| is_result && matches!(answer, CommandResult::Done { .. }))
     {
         app.metrics.payment(status, amount);
     }
     // A webhook may also be about a pending refund of the payment.
-    let open: Vec<RefundId> = host.read(|show| {
+    let open: Vec<RefundId> = handle.read(|show| {
         let open = show.refunds.values().filter(|r| r.is_open() && show.payment_of(r).id == payment);
         open.map(|r| r.id).collect()
     });
     for id in open {
-        execute_refund(app, &host, id, !(started && id == refund)).await?;
+        execute_refund(app, &handle, id, !(started && id == refund)).await?;
     }
-    Ok(host)
+    Ok(handle)
 }
 
 /// Journals the present state of a payment's dispute.
@@ -216,15 +218,15 @@ pub async fn refund_unknown_payment(
     let show = payment.show();
     // The same id for all attempts, so that the provider refunds once.
     let refund = RefundId::within(show, payment.own());
-    let (host, answer) = execute(app, show, Command::ReturnStray { payment, refund, amount }).await?;
-    if host.read(|show| !show.strays.contains(&payment)) {
+    let (handle, answer) = execute(app, show, Command::ReturnStray { payment, refund, amount }).await?;
+    if handle.read(|show| !show.strays.contains(&payment)) {
         return Ok(());
     }
     let steps = match answer {
         CommandResult::Done { .. } => RefundSteps::send(),
         _ => RefundSteps::settle(),
     };
-    let amount = money(&host, amount);
+    let amount = money(&handle, amount);
     match run_refund(app, refund, target, amount, steps).await? {
         Refunded::Done => app.metrics.refund(true),
         Refunded::Pending => {}
@@ -240,11 +242,11 @@ pub async fn refund_unknown_payment(
 /// Executes a refund whose start is committed. `is_repeated`: it may have been sent to the provider before.
 pub async fn execute_refund(
     app: &App,
-    host: &ShowHandle,
+    handle: &ShowHandle,
     refund: RefundId,
     is_repeated: bool,
 ) -> Result<(), SettlementError> {
-    let found = host.read(|show| {
+    let found = handle.read(|show| {
         let refund = show.refunds.get(&refund)?;
         Some((refund.to_owned(), show.payment_of(&refund).to_owned()))
     });
@@ -256,7 +258,7 @@ pub async fn execute_refund(
     }
     let refunded = if goes_back_by_provider(&payment) {
         let steps = if is_repeated { RefundSteps::settle() } else { RefundSteps::send() };
-        run_refund(app, refund.id, (&payment).into(), money(host, refund.amount), steps).await?
+        run_refund(app, refund.id, (&payment).into(), money(handle, refund.amount), steps).await?
     } else {
         Refunded::Done
     };
@@ -272,10 +274,10 @@ pub async fn execute_refund(
 /// them has failed.
 pub async fn recheck_refunds(
     app: &App,
-    host: &ShowHandle,
+    handle: &ShowHandle,
     payment: Target<'_>,
 ) -> Result<bool, SettlementError> {
-    let completed: Vec<RefundId> = host.read(|show| {
+    let completed: Vec<RefundId> = handle.read(|show| {
         let of = show.refunds.values().filter(|refund| show.payment_of(refund).id == payment.id);
         of.filter(|refund| refund.status == RefundStatus::Completed).map(|refund| refund.id).collect()
     });

@@ -10,7 +10,7 @@ use axum::response::IntoResponse;
 use common::http::Path;
 use common::webhook_signature::SigningSecret;
 use common::{PaymentId, Problem};
-use engine::host::LeaderError;
+use engine::leaders::LeaderError;
 use http::{HeaderMap, StatusCode};
 use jiff::Timestamp;
 use show::WithId;
@@ -69,12 +69,12 @@ pub async fn receive(
 }
 
 async fn settle(app: &App, id: PaymentId) -> Result<(), SettlementError> {
-    let host = app.engine.leaders.get(id.show()).await?;
-    let Some(payment) = host.read(|show| show.payments.get(&id).map(WithId::to_owned)) else {
+    let handle = app.engine.leaders.get(id.show()).await?;
+    let Some(payment) = handle.read(|show| show.payments.get(&id).map(WithId::to_owned)) else {
         // Only the present leader may decide that the payment does not exist, because the provider does not repeat a
         // webhook after that.
-        host.prove_current().await?;
+        handle.prove_current().await?;
         return Err(LeaderError::NoShow.into());
     };
-    saga::settle_after_hint(app, &host, &payment).await.map(drop)
+    saga::settle_after_hint(app, &handle, &payment).await.map(drop)
 }

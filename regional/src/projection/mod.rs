@@ -21,8 +21,8 @@ use std::time::{Duration, Instant};
 
 use common::ShowId;
 use deadpool_postgres::{Object, Pool};
-use engine::host::{Projection, ShowLeaders};
 use engine::journal::Journal;
+use engine::leaders::{Projection, ShowLeaders};
 use futures::TryStreamExt;
 use jiff::Timestamp;
 use prometheus::IntGauge;
@@ -204,9 +204,9 @@ impl Projector {
     /// from its journal.
     async fn collect(&self, memory: &mut Memory, show: ShowId, chunk: &mut Chunk) {
         let before = memory.positions.get(&show).copied().unwrap_or(0);
-        if let Some(host) = self.leaders.get_if_led(show) {
+        if let Some(handle) = self.leaders.get_if_led(show) {
             // Holding the state's lock guarantees that the pending changes match the state.
-            let unaudited = host.read(|state| {
+            let unaudited = handle.read(|state| {
                 let pending = self.queue.take(show)?;
                 // A process that has been replaced as leader without noticing may be behind the tables.
                 if state.seq > before || (state.seq == before && pending.span.is_none()) {
@@ -216,7 +216,7 @@ impl Projector {
             });
             let Some(upto) = unaudited else { return };
             match self.audited(show, before, upto).await {
-                Ok(audited) => host.read(|state| chunk.rows.add_messages(state, &audited)),
+                Ok(audited) => handle.read(|state| chunk.rows.add_messages(state, &audited)),
                 // The next sweep finds the show again.
                 Err(error) => {
                     tracing::error!(%show, error = %format!("{error:#}"), "cannot read a journal's audit lines");

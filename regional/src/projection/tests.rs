@@ -1,7 +1,7 @@
 //! The read models equal the fold of the journal, however they were built.
 
 use common::{RefundId, ShowId};
-use engine::host::CommandResult;
+use engine::leaders::CommandResult;
 use engine::testing::{database, reserve_seat, show};
 use jiff::Timestamp;
 use show::{Cancel, Command, CommandRequest, Event};

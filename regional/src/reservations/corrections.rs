@@ -98,8 +98,8 @@ pub async fn move_seats(
     let operation = format!("POST /v1/reservations/{id}/moves");
     let caller = CallerContext::new(&authorized, origin, !authorized.is(reservation.customer));
     let request = caller.request(command, key.as_deref(), &operation, &body)?;
-    let CommandOutcome { host, repeated, .. } = send_command(&app, id.show(), request).await?;
-    let response = respond_with_state(&app, &authorized, &host, id).await?;
+    let CommandOutcome { handle, repeated, .. } = send_command(&app, id.show(), request).await?;
+    let response = respond_with_state(&app, &authorized, &handle, id).await?;
     Ok(if repeated { mark_replayed(response) } else { response })
 }
 
@@ -145,16 +145,16 @@ pub async fn confirm(
     Json(body): Json<NewConfirmation>,
 ) -> Result<Response, ErrorResponse> {
     let address = contact(body.contact_email.as_deref())?;
-    let host = app.show_handle(id.show(), "reservation").await?;
-    let found = host.read(|show| {
+    let handle = app.show_handle(id.show(), "reservation").await?;
+    let found = handle.read(|show| {
         let reservation = show.reservations.get(&id)?;
         let checked = check_confirmation(&reservation, address.is_some());
         Some(checked.map(|()| (WithId::to_owned(reservation), show.plan.facts.starts_at)))
     });
     let (reservation, starts_at) = match found {
         Some(Ok(found)) => found,
-        Some(Err(refusal)) => return Err(host.if_current(refusal).await.into()),
-        None => return Err(host.if_current(Problem::not_found("reservation")).await.into()),
+        Some(Err(refusal)) => return Err(handle.if_current(refusal).await.into()),
+        None => return Err(handle.if_current(Problem::not_found("reservation")).await.into()),
     };
     let new_contact = match &address {
         Some(address) => Some(app.contacts.encrypt_for(address, id, starts_at, reservation.customer).await?),
@@ -188,8 +188,8 @@ pub async fn confirm(
     let operation = format!("POST /v1/reservations/{id}/confirmation");
     let caller = CallerContext::new(&authorized, origin, true);
     let request = caller.request(command, key.as_deref(), &operation, &keyed)?;
-    let CommandOutcome { host, repeated, .. } = send_command(&app, id.show(), request).await?;
-    let response = respond_with_state(&app, &authorized, &host, id).await?;
+    let CommandOutcome { handle, repeated, .. } = send_command(&app, id.show(), request).await?;
+    let response = respond_with_state(&app, &authorized, &handle, id).await?;
     Ok(if repeated { mark_replayed(response) } else { response })
 }
 

@@ -7,7 +7,7 @@ use common::authz::{Authorized, Permission};
 use common::http::{Json, OptionalIdempotencyKey, Path, Query, RequiredIdempotencyKey, from_json};
 use common::problem::ProblemDetails;
 use common::{Money, Problem, RefundId, ReservationId, ShowId};
-use engine::host::ShowHandle;
+use engine::leaders::ShowHandle;
 use http::{HeaderValue, StatusCode, header};
 use jiff::Timestamp;
 use serde::Serialize;
@@ -157,14 +157,14 @@ async fn reserve(
         Err(response) if response.status() == StatusCode::CONFLICT => "refused",
         Err(_) => "failed",
     });
-    let CommandOutcome { host, group, repeated } = answer?;
-    let view = group.and_then(|group| host.read(|show| ReservationView::first(show, &group)));
+    let CommandOutcome { handle, group, repeated } = answer?;
+    let view = group.and_then(|group| handle.read(|show| ReservationView::first(show, &group)));
     let view = view.ok_or_else(|| Problem::internal("a reservation left no event"))?;
     let view = app.contacts.decrypt(&authorized, view).await;
     let location = HeaderValue::from_str(&format!("/v1/reservations/{}", view.id));
     let location = location.map_err(Problem::internal)?;
     let response =
-        with_show_headers(&host, (StatusCode::CREATED, [(header::LOCATION, location)], Json(view)));
+        with_show_headers(&handle, (StatusCode::CREATED, [(header::LOCATION, location)], Json(view)));
     Ok(if repeated { mark_replayed(response) } else { response })
 }
 
@@ -174,13 +174,13 @@ pub(crate) async fn load_authorized(
     authorized: &Authorized,
     id: ReservationId,
 ) -> Result<(ShowHandle, Owned<Reservation>), Problem> {
-    let host = app.show_handle(id.show(), "reservation").await?;
-    let reservation = host.read(|show| show.reservations.get(&id).map(WithId::to_owned));
+    let handle = app.show_handle(id.show(), "reservation").await?;
+    let reservation = handle.read(|show| show.reservations.get(&id).map(WithId::to_owned));
     let Some(reservation) = reservation else {
-        return Err(host.if_current(Problem::not_found("reservation")).await);
+        return Err(handle.if_current(Problem::not_found("reservation")).await);
     };
     access::require(app, authorized, id.show(), &reservation)?;
-    Ok((host, reservation))
+    Ok((handle, reservation))
 }
 
 /// Read a reservation
@@ -194,10 +194,10 @@ async fn read(
     authorized: Authorized,
     Path(id): Path<ReservationId>,
 ) -> Result<Response, Problem> {
-    let (host, reservation) = load_authorized(&app, &authorized, id).await?;
-    let view = host.read(|show| ReservationView::of(show, reservation.with_id()));
+    let (handle, reservation) = load_authorized(&app, &authorized, id).await?;
+    let view = handle.read(|show| ReservationView::of(show, reservation.with_id()));
     let view = app.contacts.decrypt(&authorized, view).await;
-    Ok(with_show_headers(&host, Json(view)))
+    Ok(with_show_headers(&handle, Json(view)))
 }
 
 /// Change the seats of a reservation
@@ -228,21 +228,21 @@ async fn change(
     let operation = format!("PATCH /v1/reservations/{id}");
     let request = caller.request(command, key.as_deref(), &operation, &body)?;
     let keyed = request.key.is_some();
-    let CommandOutcome { host, repeated, .. } = send_command(&app, id.show(), request).await?;
-    let response = respond_with_state(&app, &authorized, &host, id).await?;
+    let CommandOutcome { handle, repeated, .. } = send_command(&app, id.show(), request).await?;
+    let response = respond_with_state(&app, &authorized, &handle, id).await?;
     Ok(if repeated && keyed { mark_replayed(response) } else { response })
 }
 
 pub(super) async fn respond_with_state(
     app: &App,
     authorized: &Authorized,
-    host: &ShowHandle,
+    handle: &ShowHandle,
     id: ReservationId,
 ) -> Result<Response, Problem> {
-    let view = host.read(|show| show.reservations.get(&id).map(|r| ReservationView::of(show, r)));
+    let view = handle.read(|show| show.reservations.get(&id).map(|r| ReservationView::of(show, r)));
     let view = view.ok_or_else(|| Problem::not_found("reservation"))?;
     let view = app.contacts.decrypt(authorized, view).await;
-    Ok(with_show_headers(host, Json(view)))
+    Ok(with_show_headers(handle, Json(view)))
 }
 
 /// A canceled reservation, or with `dry_run=true` the result that canceling would have.
@@ -290,18 +290,18 @@ async fn cancel(
     // A request without a body cancels the whole reservation.
     let body: NewCancellation =
         if body.iter().all(u8::is_ascii_whitespace) { NewCancellation::default() } else { from_json(&body)? };
-    let (host, reservation) = load_authorized(&app, &authorized, id).await?;
+    let (handle, reservation) = load_authorized(&app, &authorized, id).await?;
     let by_staff = acts_as_staff(authorized.by_role(), authorized.user(), reservation.customer);
-    let quoted = host.read(|show| cancellation_quote(show, &reservation, &body, by_staff));
+    let quoted = handle.read(|show| cancellation_quote(show, &reservation, &body, by_staff));
     if dry.dry_run == Some(true) {
         let quote = match quoted {
             Ok(quote) => quote,
-            Err(refusal) => return Err(host.if_current(refusal).await.into()),
+            Err(refusal) => return Err(handle.if_current(refusal).await.into()),
         };
-        let reservation = host.read(|show| ReservationView::of(show, reservation.with_id()));
+        let reservation = handle.read(|show| ReservationView::of(show, reservation.with_id()));
         let reservation = app.contacts.decrypt(&authorized, reservation).await;
         return Ok(with_show_headers(
-            &host,
+            &handle,
             Json(CanceledView { reservation, refund: None, quote, dry_run: true }),
         ));
     }
@@ -310,18 +310,18 @@ async fn cancel(
     let caller = CallerContext::new(&authorized, origin, !authorized.is(reservation.customer));
     let operation = format!("POST /v1/reservations/{id}/cancel");
     let request = caller.request(command, key.as_deref(), &operation, &body)?;
-    let CommandOutcome { host, group, repeated } = send_command(&app, id.show(), request).await?;
+    let CommandOutcome { handle, group, repeated } = send_command(&app, id.show(), request).await?;
     let refund = group.as_deref().and_then(started_refund);
     if let Some(refund) = refund
-        && let Err(stuck) = saga::execute_refund(&app, &host, refund, repeated).await
+        && let Err(stuck) = saga::execute_refund(&app, &handle, refund, repeated).await
     {
         // The refund is committed as started, and the reconciler completes it.
         tracing::warn!(%refund, %stuck, "cannot complete a refund now, the reconciler will retry");
     }
     let kept = quoted.map_or(0, |quoted| quoted.fee.amount);
-    let mut view = canceled(&host, id, refund, kept)?;
+    let mut view = canceled(&handle, id, refund, kept)?;
     view.reservation = app.contacts.decrypt(&authorized, view.reservation).await;
-    let response = with_show_headers(&host, Json(view));
+    let response = with_show_headers(&handle, Json(view));
     Ok(if repeated { mark_replayed(response) } else { response })
 }
 
@@ -333,12 +333,12 @@ fn started_refund(group: &CommandRecord) -> Option<RefundId> {
 }
 
 fn canceled(
-    host: &ShowHandle,
+    handle: &ShowHandle,
     id: ReservationId,
     refund: Option<RefundId>,
     kept: i64,
 ) -> Result<CanceledView, Problem> {
-    let view = host.read(|show| {
+    let view = handle.read(|show| {
         let reservation = ReservationView::of(show, show.reservations.get(&id)?);
         let refund = refund.and_then(|id| show.refunds.get(&id)).map(|r| RefundView::of(show, r));
         let back = refund.as_ref().map_or_else(|| show.plan.money(0), |r| r.amount);

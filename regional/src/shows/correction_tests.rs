@@ -70,8 +70,8 @@ impl House {
     /// Sells a ticket.
     async fn sell(&self, show: ShowId) {
         let leaders = &self.test.app.engine.leaders;
-        let (host, _) = leaders.execute(show, reserve_seat(show, "A3", None)).await.unwrap();
-        let reservation: ReservationId = host.read(|show| show.reservations.keys().next().unwrap());
+        let (handle, _) = leaders.execute(show, reserve_seat(show, "A3", None)).await.unwrap();
+        let reservation: ReservationId = handle.read(|show| show.reservations.keys().next().unwrap());
         let id = common::PaymentId::new(show, Timestamp::now(), 7);
         let pay = StartPayment { id, reservation, method: Method::Cash, token: None, chance: 8 };
         let command = Command::StartPayment(pay);

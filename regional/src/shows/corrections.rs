@@ -12,7 +12,7 @@ use axum::extract::State;
 use common::http::{Json, Path};
 use common::problem::ProblemDetails;
 use common::{CinemaId, HallId, Problem, ShowId};
-use engine::host::LeaderError;
+use engine::leaders::LeaderError;
 use futures::StreamExt;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};

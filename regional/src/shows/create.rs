@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use common::catalogue::Movie;
 use common::{Amount, Currency, FieldError, HallId, MovieId, Problem, ShowId, UserId};
-use engine::host::ShowHandle;
+use engine::leaders::ShowHandle;
 use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
 use show::{CommandRecord, Created, Event, PlanRow, PlanSeat, PriceLine, RefundTier, SeatType};

@@ -188,11 +188,11 @@ async fn post(
         });
     }
     authorized.require_in(Some(app.region()))?;
-    let host = create(&app, authorized.actor()?.user(), origin, new).await?;
-    let view = host.read(ShowView::of);
+    let handle = create(&app, authorized.actor()?.user(), origin, new).await?;
+    let view = handle.read(ShowView::of);
     let location = format!("/v1/shows/{}", view.id);
     let location = HeaderValue::from_str(&location).map_err(Problem::internal)?;
-    Ok(with_show_headers(&host, (StatusCode::CREATED, [(header::LOCATION, location)], Json(view))))
+    Ok(with_show_headers(&handle, (StatusCode::CREATED, [(header::LOCATION, location)], Json(view))))
 }
 
 /// Read a show
@@ -224,11 +224,11 @@ async fn read(
         return Ok(with_copy_headers(&copy, copy.read(answer)));
     }
     match app.engine.leaders.get(id).await {
-        Ok(host) => {
-            if freshest && let Err(why) = host.prove_current().await {
+        Ok(handle) => {
+            if freshest && let Err(why) = handle.prove_current().await {
                 tracing::debug!(show = %id, %why, "cannot confirm the leadership, using the local state");
             }
-            Ok(with_show_headers(&host, host.read(answer)))
+            Ok(with_show_headers(&handle, handle.read(answer)))
         }
         Err(why) => match app.engine.copy_instead(id, freshest, &why).await {
             Some(copy) => Ok(with_copy_headers(&copy, copy.read(answer))),
@@ -347,16 +347,16 @@ async fn best(
     if !(1..=100).contains(&query.count) {
         return Err(Problem::invalid("count", "must be between 1 and 100"));
     }
-    let host = app.engine.leaders.get(id).await?;
+    let handle = app.engine.leaders.get(id).await?;
     let category = query.category.as_deref().unwrap_or("adult");
-    let found = host.read(|show| {
+    let found = handle.read(|show| {
         let seats = best_seats(show, query.count, query.kind, category)?;
         Suggestion::of(show, &seats, category)
     });
     let Some(found) = found else {
         let too_few =
             Problem::conflict("seats-unavailable", "not enough seats of this type and category are free");
-        return Err(host.if_current(too_few).await);
+        return Err(handle.if_current(too_few).await);
     };
-    Ok(with_show_headers(&host, Json(found)))
+    Ok(with_show_headers(&handle, Json(found)))
 }

@@ -8,7 +8,7 @@ use common::authz::Authorized;
 use common::http::{Conditions, Json, OptionalIdempotencyKey, Path};
 use common::problem::ProblemDetails;
 use common::{FieldError, Problem, ShowId};
-use engine::host::ShowHandle;
+use engine::leaders::ShowHandle;
 use jiff::Timestamp;
 use serde::{Deserialize, Deserializer, Serialize};
 use show::{ChangeShow, Command, SeatType};
@@ -56,15 +56,15 @@ pub struct Block {
     reason: String,
 }
 
-fn blocks(host: &ShowHandle) -> Response {
-    let blocks = host.read(|show| {
+fn blocks(handle: &ShowHandle) -> Response {
+    let blocks = handle.read(|show| {
         let block = |(seat, reason): (&u32, &String)| Block {
             seat: show.plan.place(*seat).name.to_owned(),
             reason: reason.clone(),
         };
         show.blocks.iter().map(block).collect()
     });
-    with_show_headers(host, Json(Blocks { blocks }))
+    with_show_headers(handle, Json(Blocks { blocks }))
 }
 
 fn checked(seats: Vec<String>) -> Result<Vec<String>, Problem> {
@@ -112,8 +112,8 @@ pub async fn block(
     let operation = format!("POST /v1/shows/{id}/blocks");
     let command = Command::Block { seats, reason };
     let request = caller(&authorized, origin).request(command, key.as_deref(), &operation, &body);
-    let CommandOutcome { host, .. } = send_command(&app, id, request?).await?;
-    Ok(blocks(&host))
+    let CommandOutcome { handle, .. } = send_command(&app, id, request?).await?;
+    Ok(blocks(&handle))
 }
 
 /// Put seats on sale again
@@ -131,8 +131,8 @@ pub async fn unblock(
 ) -> Result<Response, ErrorResponse> {
     let seats = checked(body.seats.clone())?;
     let request = caller(&authorized, origin).request(Command::Unblock { seats }, None, "", &body);
-    let CommandOutcome { host, .. } = send_command(&app, id, request?).await?;
-    Ok(blocks(&host))
+    let CommandOutcome { handle, .. } = send_command(&app, id, request?).await?;
+    Ok(blocks(&handle))
 }
 
 #[derive(Debug, Deserialize, Serialize, ToSchema)]
@@ -185,37 +185,37 @@ pub async fn change(
     Path(id): Path<ShowId>,
     Json(body): Json<ShowPatch>,
 ) -> Result<Response, ErrorResponse> {
-    let host = app.engine.leaders.get(id).await?;
-    let seq = host.read(|show| i64::try_from(show.seq).unwrap_or(i64::MAX));
-    let change = check(&host, &body)?;
+    let handle = app.engine.leaders.get(id).await?;
+    let seq = handle.read(|show| i64::try_from(show.seq).unwrap_or(i64::MAX));
+    let change = check(&handle, &body)?;
     conditions.require_version(seq)?;
     if let Some(starts_at) = body.starts_at {
-        rebook_hall(&app, &host, starts_at).await?;
+        rebook_hall(&app, &handle, starts_at).await?;
     }
     let request = caller(&authorized, origin).request(Command::ChangeShow(change), None, "", &body);
     let request = request?;
-    let CommandOutcome { host, .. } = send_command(&app, id, request).await?;
-    keep_one_booking(&app, &host).await;
+    let CommandOutcome { handle, .. } = send_command(&app, id, request).await?;
+    keep_one_booking(&app, &handle).await;
     // The hall may have room now for another show whose film became longer.
     app.corrections_due.notify_one();
-    let view = host.read(ShowView::of);
-    Ok(with_show_headers(&host, Json(view)))
+    let view = handle.read(ShowView::of);
+    Ok(with_show_headers(&handle, Json(view)))
 }
 
 /// The requested change, or every invalid field.
-fn check(host: &ShowHandle, body: &ShowPatch) -> Result<ChangeShow, Problem> {
+fn check(handle: &ShowHandle, body: &ShowPatch) -> Result<ChangeShow, Problem> {
     let now = Timestamp::now();
-    let starts_at = body.starts_at.unwrap_or_else(|| host.read(|show| show.starts_at));
+    let starts_at = body.starts_at.unwrap_or_else(|| handle.read(|show| show.starts_at));
     if body.starts_at.is_some_and(|at| at <= now || at.duration_since(now) > FURTHEST) {
         return Err(Problem::invalid("starts_at", "must be in the future, within two years"));
     }
-    let on_sale_at = body.on_sale_at.unwrap_or_else(|| host.read(|show| show.on_sale_at));
+    let on_sale_at = body.on_sale_at.unwrap_or_else(|| handle.read(|show| show.on_sale_at));
     let mut faults = Vec::new();
     let mut fault = |field: String, message: String| faults.push(FieldError { field, message });
     check_on_sale_at(on_sale_at, starts_at, &mut fault);
     check_seat_limit(body.max_seats_per_customer.flatten(), &mut fault);
     let prices = body.prices.as_ref().map(|prices| {
-        let (currency, in_hall) = host.read(|show| {
+        let (currency, in_hall) = handle.read(|show| {
             let kinds = show.plan.places().map(|place| place.kind);
             (show.plan.facts.currency, kinds.collect::<BTreeSet<SeatType>>())
         });
@@ -232,16 +232,16 @@ fn check(host: &ShowHandle, body: &ShowPatch) -> Result<ChangeShow, Problem> {
 
 /// Also books the hall for the new time. One of the two bookings is deleted later, depending on whether the change
 /// succeeds.
-async fn rebook_hall(app: &App, host: &ShowHandle, starts_at: Timestamp) -> Result<(), Problem> {
-    let (show, hall, ends_at) = host.read(|show| {
+async fn rebook_hall(app: &App, handle: &ShowHandle, starts_at: Timestamp) -> Result<(), Problem> {
+    let (show, hall, ends_at) = handle.read(|show| {
         let facts = &show.plan.facts;
         (facts.show, facts.hall, facts.ends_at(starts_at))
     });
     booking::book(app, show, hall, starts_at, ends_at).await
 }
 
-async fn keep_one_booking(app: &App, host: &ShowHandle) {
-    let (show, starts_at) = host.read(|show| (show.plan.facts.show, show.starts_at));
+async fn keep_one_booking(app: &App, handle: &ShowHandle) {
+    let (show, starts_at) = handle.read(|show| (show.plan.facts.show, show.starts_at));
     booking::delete_other_bookings(app, show, starts_at).await;
 }
 
@@ -279,8 +279,8 @@ pub async fn cancel(
         &operation,
         &body,
     );
-    let CommandOutcome { host, repeated, .. } = send_command(&app, id, request?).await?;
+    let CommandOutcome { handle, repeated, .. } = send_command(&app, id, request?).await?;
     tokio::spawn(cancel_remaining(app.clone(), id));
-    let response = with_show_headers(&host, Json(host.read(ShowView::of)));
+    let response = with_show_headers(&handle, Json(handle.read(ShowView::of)));
     Ok(if repeated { mark_replayed(response) } else { response })
 }

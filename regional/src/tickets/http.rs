@@ -7,7 +7,7 @@ use common::authz::{Authorized, Permission};
 use common::http::{Json, Path};
 use common::problem::ProblemDetails;
 use common::{Problem, ReservationId, ShowId, TicketId, UserId};
-use engine::host::{CommandResult, ShowHandle};
+use engine::leaders::{CommandResult, ShowHandle};
 use http::{HeaderMap, StatusCode, header};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -87,26 +87,26 @@ async fn read(
     let (id, form) = name.split_once('.').map_or((name.as_str(), None), |(id, form)| (id, Some(form)));
     let missing = || Problem::not_found("ticket");
     let id: TicketId = id.parse().map_err(|_| missing())?;
-    let host = app.show_handle(id.show(), "ticket").await?;
-    let found = host.read(|show| view(&app, &authorized, show, id));
-    let Some((view, owner)) = found else { return Err(host.if_current(missing()).await) };
+    let handle = app.show_handle(id.show(), "ticket").await?;
+    let found = handle.read(|show| view(&app, &authorized, show, id));
+    let Some((view, owner)) = found else { return Err(handle.if_current(missing()).await) };
     authorized.require_owner(owner, "ticket")?;
     match form {
-        None => Ok(with_show_headers(&host, Json(view))),
+        None => Ok(with_show_headers(&handle, Json(view))),
         Some("svg") => {
             let image = qr::svg(&view.token).map_err(Problem::internal)?;
-            Ok(with_show_headers(&host, ([(header::CONTENT_TYPE, "image/svg+xml")], image)))
+            Ok(with_show_headers(&handle, ([(header::CONTENT_TYPE, "image/svg+xml")], image)))
         }
         Some("png") => {
             let image = qr::png(&view.token).map_err(Problem::internal)?;
-            Ok(with_show_headers(&host, ([(header::CONTENT_TYPE, "image/png")], image)))
+            Ok(with_show_headers(&handle, ([(header::CONTENT_TYPE, "image/png")], image)))
         }
         Some("pdf") => {
             let languages = headers.get(header::ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok());
             let languages = languages.unwrap_or_default().to_owned();
             let page = tokio::task::spawn_blocking(move || pdf::pdf(&view, &languages)).await;
             let page = page.map_err(Problem::internal)?.map_err(Problem::internal)?;
-            Ok(with_show_headers(&host, ([(header::CONTENT_TYPE, "application/pdf")], page)))
+            Ok(with_show_headers(&handle, ([(header::CONTENT_TYPE, "application/pdf")], page)))
         }
         Some(_) => Err(missing()),
     }
@@ -202,14 +202,14 @@ async fn check_in(
 ) -> Result<Response, ErrorResponse> {
     check(&body)?;
     // First determines whether the show exists and belongs to this region, and only then looks at the ticket.
-    let host = app.engine.leaders.get(show).await?;
+    let handle = app.engine.leaders.get(show).await?;
     let answer = record_scan(&app, &authorized, origin, show, &body).await;
     app.metrics.check_in(match &answer {
         Ok(_) => "admitted",
         Err(response) if response.status().is_server_error() => "failed",
         Err(_) => "refused",
     });
-    answer.map_err(|failed| with_show_headers(&host, failed).into())
+    answer.map_err(|failed| with_show_headers(&handle, failed).into())
 }
 
 fn check(body: &Scan) -> Result<(), Problem> {
@@ -271,17 +271,17 @@ async fn record_scan(
     };
     let caller = CallerContext::new(authorized, origin, true);
     let request = caller.request(command, None, "", &())?;
-    let (host, answer) = app.engine.leaders.execute(show, request).await?;
+    let (handle, answer) = app.engine.leaders.execute(show, request).await?;
     let repeated = match answer {
         CommandResult::Done { repeated, .. } => repeated,
         CommandResult::Already => true,
         CommandResult::Refused { refusal, .. } => {
-            return Err(with_admission_place(&host, refusal.into()).into());
+            return Err(with_admission_place(&handle, refusal.into()).into());
         }
     };
-    let view = host.read(|show| scanned(show, ticket, purpose));
+    let view = handle.read(|show| scanned(show, ticket, purpose));
     let view = view.ok_or_else(|| Problem::internal("a scanned ticket is not in its show"))?;
-    let response = with_show_headers(&host, (StatusCode::OK, Json(view)));
+    let response = with_show_headers(&handle, (StatusCode::OK, Json(view)));
     Ok(if repeated { mark_replayed(response) } else { response })
 }
 
@@ -312,9 +312,9 @@ fn scanned(show: &Show, id: TicketId, purpose: ScanPurpose) -> Option<Scanned> {
 }
 
 /// Adds the place of the earlier admission to `already-admitted`: this show's hall.
-fn with_admission_place(host: &ShowHandle, problem: Problem) -> Response {
+fn with_admission_place(handle: &ShowHandle, problem: Problem) -> Response {
     let problem = if problem.code == "already-admitted" {
-        let place = host.read(|show| {
+        let place = handle.read(|show| {
             let facts = &show.plan.facts;
             serde_json::json!({ "cinema_id": facts.cinema, "cinema_name": facts.cinema_name,
                                 "hall_id": facts.hall, "hall_name": facts.hall_name })
@@ -323,5 +323,5 @@ fn with_admission_place(host: &ShowHandle, problem: Problem) -> Response {
     } else {
         problem
     };
-    with_show_headers(host, problem)
+    with_show_headers(handle, problem)
 }

@@ -87,10 +87,10 @@ impl Shop {
     /// Does what the reconciler does after the payment's deadline.
     async fn expire(&self, payment: &str) {
         let app = &self.office.region.app;
-        let host = app.engine.leaders.get(self.office.show).await.unwrap();
-        let payment = host.read(|show| show.payments.get(&payment.parse().unwrap()).map(WithId::to_owned));
+        let handle = app.engine.leaders.get(self.office.show).await.unwrap();
+        let payment = handle.read(|show| show.payments.get(&payment.parse().unwrap()).map(WithId::to_owned));
         let later = Timestamp::now() + SignedDuration::from_hours(1);
-        saga::settle(app, &host, &payment.unwrap(), later).await.unwrap();
+        saga::settle(app, &handle, &payment.unwrap(), later).await.unwrap();
     }
 
     async fn compare(&self) -> Differences {
@@ -199,23 +199,23 @@ async fn the_journal_decides_between_a_reference_and_a_cancellation() {
             chance,
         });
         let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
-        let (host, _) = app.engine.leaders.execute(show, request).await.unwrap();
-        (host.read(|show| show.payments.get(&id).map(WithId::to_owned)).unwrap(), host)
+        let (handle, _) = app.engine.leaders.execute(show, request).await.unwrap();
+        (handle.read(|show| show.payments.get(&id).map(WithId::to_owned)).unwrap(), handle)
     };
     // The cancellation is first: the slow request must not charge.
-    let (payment, host) = start(1).await;
+    let (payment, handle) = start(1).await;
     shop.expire(&payment.id.to_string()).await;
-    saga::charge(app, &host, &payment, Some(RETURN_URL)).await.unwrap();
+    saga::charge(app, &handle, &payment, Some(RETURN_URL)).await.unwrap();
     assert_eq!(order.read(&payment.id.to_string()).await["status"], "failed");
     shop.assert_totals(0, 0).await;
 
     // The reference is first: a reconciler that has not seen it must not free the seats.
-    let (payment, host) = start(2).await;
+    let (payment, handle) = start(2).await;
     saga::journal(app, payment.id, Outcome::Prepared { reference: "main/pi_1".into() }).await.unwrap();
-    saga::settle(app, &host, &payment, Timestamp::now()).await.unwrap();
+    saga::settle(app, &handle, &payment, Timestamp::now()).await.unwrap();
     assert_eq!(order.read(&payment.id.to_string()).await["status"], "pending");
     // Neither does a key for which Stripe does not find the payment.
-    assert!(!saga::give_up(app, &host, payment.id).await);
+    assert!(!saga::give_up(app, &handle, payment.id).await);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -301,13 +301,13 @@ async fn refunds_are_sent_once_and_owed_if_they_fail() {
     shop.control("refunds", json!({ "status": "pending" })).await;
     shop.fail_once("POST refunds", 500, true).await;
     let refunds = [shop.refund(paid.id(), "1", 100).await, shop.refund(paid.id(), "2", 200).await];
-    let host = app.engine.leaders.get(shop.office.show).await.unwrap();
+    let handle = app.engine.leaders.get(shop.office.show).await.unwrap();
     for status in ["pending", "succeeded"] {
         shop.control("refunds", json!({ "status": status })).await;
         for refund in &refunds {
             let id = refund.id().parse().unwrap();
-            saga::execute_refund(app, &host, id, true).await.unwrap();
-            assert_eq!(host.read(|show| show.refunds.get(&id).unwrap().is_open()), status == "pending");
+            saga::execute_refund(app, &handle, id, true).await.unwrap();
+            assert_eq!(handle.read(|show| show.refunds.get(&id).unwrap().is_open()), status == "pending");
         }
     }
     // localstripe ignores idempotency keys, as Stripe does after a day.

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
 use common::{PaymentId, ReservationId, UserId};
-use engine::host::{CommandResult, LeaderError};
 use engine::journal::Journal;
+use engine::leaders::{CommandResult, LeaderError};
 use futures::TryStreamExt;
 use jiff::SignedDuration;
 use raft::client::ShowRecord;
@@ -294,8 +294,8 @@ async fn a_write_between_export_and_removal_keeps_the_show() {
     .unwrap();
     assert_eq!((outcome.archived, outcome.left.len()), (0, 1));
     let reservation = receiver.await.unwrap();
-    let host = stage.region.app.engine.leaders.get(show).await.unwrap();
-    assert!(host.read(|s| s.reservations.contains_key(&reservation)));
+    let handle = stage.region.app.engine.leaders.get(show).await.unwrap();
+    assert!(handle.read(|s| s.reservations.contains_key(&reservation)));
     stage.caught_up().await;
     stage.verified().await;
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use common::tls::Tls;
 use common::{CinemaId, HallId, MovieId, PaymentId, RegionName, ReservationId, ShowId, UserId};
-use engine::host::{CommandResult, LeaderError, ShowLeaders};
+use engine::leaders::{CommandResult, LeaderError, ShowLeaders};
 use engine::session::Session;
 use engine::{Deps, Engine};
 use jiff::{SignedDuration, Timestamp};

@@ -182,7 +182,7 @@ async fn child() {
 fn start_child(url: &str, session: u64, seed: u64, shows: &[ShowId]) -> Child {
     let shows: Vec<String> = shows.iter().map(ToString::to_string).collect();
     std::process::Command::new(std::env::current_exe().unwrap())
-        .args(["--exact", "host::tests::crash::child", "--nocapture", "--test-threads=1"])
+        .args(["--exact", "leaders::tests::crash::child", "--nocapture", "--test-threads=1"])
         .env(CHILD, format!("{url} {session} {seed} {}", shows.join(" ")))
         .stdout(Stdio::piped())
         .stderr(Stdio::null())

@@ -45,9 +45,9 @@ async fn concurrent_customers_get_each_seat_once_in_few_commits() {
         .filter(|a| matches!(a, CommandResult::Refused { refusal: Refusal::SeatsUnavailable(_), .. }))
         .count();
     assert_eq!((done, refused), (8, 392));
-    let host = engine.leaders.get(id).await.unwrap();
-    assert_eq!(host.read(Show::counts), [0, 8, 0, 0]);
-    let entries = host.read(|show| show.seq);
+    let handle = engine.leaders.get(id).await.unwrap();
+    assert_eq!(handle.read(Show::counts), [0, 8, 0, 0]);
+    let entries = handle.read(|show| show.seq);
     assert!(entries <= 10, "{entries} entries for eight bookings");
 }
 
@@ -140,9 +140,9 @@ async fn acknowledged_commands_survive_a_killed_database() {
         matches!(sold, Ok((_, CommandResult::Done { .. } | CommandResult::Refused { .. })))
     })
     .await;
-    let host = engine.leaders.get(id).await.unwrap();
+    let handle = engine.leaders.get(id).await.unwrap();
     for seat in &SEATS[..5] {
-        let status = host.read(|s| s.seats[s.plan.seat(seat).unwrap() as usize].status());
+        let status = handle.read(|s| s.seats[s.plan.seat(seat).unwrap() as usize].status());
         assert_eq!(status, SeatStatus::Held, "{seat}");
     }
     drop(server);
@@ -171,7 +171,7 @@ async fn three_in_flight(
     seats: [&str; 3],
     end: impl AsyncFnOnce(&deadpool_postgres::Object),
 ) -> (Vec<Result<CommandResult, LeaderError>>, u64) {
-    let host = engine.leaders.get(id).await.unwrap();
+    let handle = engine.leaders.get(id).await.unwrap();
     let mut blocker = engine.pool.get().await.unwrap();
     let lock = blocker.transaction().await.unwrap();
     lock.execute("SELECT 1 FROM show_head WHERE show_id = $1 FOR UPDATE", &[&id.0]).await.unwrap();
@@ -179,9 +179,9 @@ async fn three_in_flight(
     for seat in seats {
         let (answer, result) = oneshot::channel();
         let request = Arc::new(reserve_seat(id, seat, None));
-        host.mailbox.try_send(Message { request, answer }).ok().unwrap();
+        handle.mailbox.try_send(Message { request, answer }).ok().unwrap();
         // The task decides a command as soon as it takes it from the mailbox.
-        wait_until("the task", async || host.mailbox.capacity() == MAILBOX).await;
+        wait_until("the task", async || handle.mailbox.capacity() == MAILBOX).await;
         answers.push(result);
     }
     let watcher = engine.pool.get().await.unwrap();
@@ -192,7 +192,7 @@ async fn three_in_flight(
         watcher.query_one(waits, &[]).await.unwrap().get::<_, i64>(0) == 1
     })
     .await;
-    assert_eq!(host.read(|show| show.reservations.len()), 0, "uncommitted reservations are not visible");
+    assert_eq!(handle.read(|show| show.reservations.len()), 0, "uncommitted reservations are not visible");
     end(&watcher).await;
     lock.rollback().await.unwrap();
     let results = futures::future::join_all(answers).await.into_iter().map(Result::unwrap).collect();
@@ -241,7 +241,7 @@ async fn a_full_mailbox_rejects_new_commands_and_still_answers_queued_ones() {
     let (_server, url) = database(false).await;
     let engine = start_engine(&url, 1);
     let id = show(&engine).await;
-    let host = engine.leaders.get(id).await.unwrap();
+    let handle = engine.leaders.get(id).await.unwrap();
     let mut waiting = Vec::new();
     let (results, _) = three_in_flight(&engine, id, ["A1", "A2", "A3"], async |_| {
         // Besides those in the mailbox the task holds some commands, and decides none while so many entries
@@ -249,7 +249,7 @@ async fn a_full_mailbox_rejects_new_commands_and_still_answers_queued_ones() {
         let mut full = false;
         while !full || waiting.len() < MAILBOX + task::MAX_BATCH {
             let (answer, result) = oneshot::channel();
-            full = host
+            full = handle
                 .mailbox
                 .try_send(Message { request: Arc::new(reserve_seat(id, "B1", None)), answer })
                 .is_err();

@@ -1,4 +1,4 @@
-//! Leads shows: does what `engine::host` does around the pure cores, without tasks and waiting. A command is
+//! Leads shows: does what `engine::leaders` does around the pure cores, without tasks and waiting. A command is
 //! decided against the decided state, proposed, and answered only when it is committed (R1).
 
 use std::collections::VecDeque;
@@ -24,7 +24,7 @@ const RESEND_AFTER: Ms = 500;
 pub const LEASE: Ms = 2_000;
 
 /// One attempt of one process to lead one show and, if it succeeds, the leadership.
-pub struct Hosted {
+pub struct LedShow {
     pub leader: Leader<Sim>,
     pub since: Ms,
     resent_at: Ms,
@@ -95,24 +95,24 @@ impl World {
         request: Rc<CommandRequest>,
         reply_to: ReplyTo,
     ) {
-        if let Err(response) = self.host(run_id, show, reply_to) {
+        if let Err(response) = self.ensure_leader(run_id, show, reply_to) {
             self.answer(run_id, reply_to, response);
             return;
         }
-        if let Some(hosted) = self.processes.get_mut(&run_id.at).and_then(|p| p.hosted.get_mut(&show)) {
-            hosted.mailbox.push((request, reply_to));
+        if let Some(led_show) = self.processes.get_mut(&run_id.at).and_then(|p| p.led_shows.get_mut(&show)) {
+            led_show.mailbox.push((request, reply_to));
         }
         self.decide_all(run_id.at, show);
     }
 
     fn read(&mut self, run_id: ProcessRun, show: u8, reply_to: ReplyTo) {
-        if let Err(response) = self.host(run_id, show, reply_to) {
+        if let Err(response) = self.ensure_leader(run_id, show, reply_to) {
             self.answer(run_id, reply_to, response);
             return;
         }
         let now = self.now;
-        let response = match self.processes[&run_id.at].hosted.get(&show) {
-            Some(Hosted { leader, states: Some(states), .. }) if leader.committed() > 0 => {
+        let response = match self.processes[&run_id.at].led_shows.get(&show) {
+            Some(LedShow { leader, states: Some(states), .. }) if leader.committed() > 0 => {
                 let stamped = !leader.holds_lease(now, LEASE);
                 ShowAnswer::Read { epoch: leader.ballot().epoch, seq: states.committed.seq, stamped }
             }
@@ -125,17 +125,17 @@ impl World {
     }
 
     /// Ensures that this process leads the show, or tries to. Err: why it does not.
-    fn host(&mut self, run_id: ProcessRun, show: u8, reply_to: ReplyTo) -> Result<(), ShowAnswer> {
+    fn ensure_leader(&mut self, run_id: ProcessRun, show: u8, reply_to: ReplyTo) -> Result<(), ShowAnswer> {
         let process = &self.processes[&run_id.at];
         let Some(record) = process.view.shows.get(&show) else { return Err(ShowAnswer::Unavailable) };
         let owner = self.names.region(&record.owner).unwrap_or(0);
         if owner != run_id.at.region {
             return Err(ShowAnswer::NotOwner { owner, epoch: record.epoch });
         }
-        if !process.hosted.contains_key(&show) {
+        if !process.led_shows.contains_key(&show) {
             self.try_to_lead(run_id, show, reply_to);
         }
-        if self.processes[&run_id.at].hosted.contains_key(&show) {
+        if self.processes[&run_id.at].led_shows.contains_key(&show) {
             Ok(())
         } else {
             Err(ShowAnswer::Unavailable)
@@ -170,7 +170,7 @@ impl World {
         self.counts.add("lead: try");
         self.trace.log(now, || format!("{run_id:?} tries to lead show {show} with {ballot:?}"));
         let (leader, effects) = Leader::start(rules, self.limits(), term);
-        let hosted = Hosted {
+        let led_show = LedShow {
             leader,
             since: now,
             resent_at: now,
@@ -182,7 +182,7 @@ impl World {
             unproven: Vec::new(),
         };
         if let Some(process) = self.alive(run_id) {
-            process.hosted.insert(show, hosted);
+            process.led_shows.insert(show, led_show);
         }
         self.carry_out(run_id.at, show, effects);
     }
@@ -190,13 +190,13 @@ impl World {
     /// A caller timed out. Its command is dropped if it was not decided; the attempt to lead the show
     /// continues.
     pub fn timed_out(&mut self, run_id: ProcessRun, show: u8, reply_to: ReplyTo) {
-        let Some(hosted) = self.alive(run_id).and_then(|process| process.hosted.get_mut(&show)) else {
+        let Some(led_show) = self.alive(run_id).and_then(|process| process.led_shows.get_mut(&show)) else {
             return;
         };
-        let had = hosted.mailbox.len();
-        hosted.mailbox.retain(|(_, waiting)| *waiting != reply_to);
-        if hosted.mailbox.len() < had {
-            self.counts.add("host: a caller timed out");
+        let had = led_show.mailbox.len();
+        led_show.mailbox.retain(|(_, waiting)| *waiting != reply_to);
+        if led_show.mailbox.len() < had {
+            self.counts.add("leader: a caller timed out");
             self.answer(run_id, reply_to, ShowAnswer::Unavailable);
         }
         if self.setup.callers_cancel() {
@@ -208,11 +208,11 @@ impl World {
     /// and the next caller in the queue, which has little time left, starts another.
     fn cancel_attempt_of(&mut self, run_id: ProcessRun, show: u8, reply_to: ReplyTo) {
         let Some(process) = self.alive(run_id) else { return };
-        let is_own = |hosted: &Hosted| !hosted.leader.is_leading() && hosted.begun_by == reply_to;
-        if !process.hosted.get(&show).is_some_and(is_own) {
+        let is_own = |led_show: &LedShow| !led_show.leader.is_leading() && led_show.begun_by == reply_to;
+        if !process.led_shows.get(&show).is_some_and(is_own) {
             return;
         }
-        let Some(canceled) = process.hosted.remove(&show) else { return };
+        let Some(canceled) = process.led_shows.remove(&show) else { return };
         for (request, next) in canceled.mailbox {
             self.enqueue_command(run_id, show, request, next);
         }
@@ -223,17 +223,17 @@ impl World {
         let now = self.now;
         for show in 0..self.setup.shows {
             let Some(process) = self.alive(run_id) else { return };
-            let Some(hosted) = process.hosted.get_mut(&show) else {
+            let Some(led_show) = process.led_shows.get_mut(&show) else {
                 self.lead_in_background(run_id, show);
                 continue;
             };
-            let leads = hosted.leader.is_leading();
-            if !leads && now > hosted.since + PATIENCE {
+            let leads = led_show.leader.is_leading();
+            if !leads && now > led_show.since + PATIENCE {
                 self.counts.add("lead: gave up");
                 self.rest(run_id.at, show);
                 self.stand_down(run_id.at, show);
-            } else if !leads && now >= hosted.resent_at + RESEND_AFTER {
-                hosted.resent_at = now;
+            } else if !leads && now >= led_show.resent_at + RESEND_AFTER {
+                led_show.resent_at = now;
                 self.on_leader(run_id.at, show, Leader::resend_all);
             } else if leads {
                 self.on_leader(run_id.at, show, |leader| leader.tick(now));
@@ -272,9 +272,9 @@ impl World {
         show: u8,
         act: impl FnOnce(&mut Leader<Sim>) -> Vec<Effect<Sim>>,
     ) {
-        let hosted = self.processes.get_mut(&at).and_then(|process| process.hosted.get_mut(&show));
-        let Some(hosted) = hosted else { return };
-        let effects = act(&mut hosted.leader);
+        let led_show = self.processes.get_mut(&at).and_then(|process| process.led_shows.get_mut(&show));
+        let Some(led_show) = led_show else { return };
+        let effects = act(&mut led_show.leader);
         self.carry_out(at, show, effects);
     }
 
@@ -308,8 +308,8 @@ impl World {
             if leader.ballot() == ballot { leader.own_unknown() } else { Vec::new() }
         });
         // If the result of a fold was lost, the attempt starts again.
-        let chosen = self.processes[&run_id.at].hosted.get(&show).is_some_and(|hosted| {
-            hosted.leader.is_chosen() && hosted.leader.ballot() == ballot && hosted.states.is_none()
+        let chosen = self.processes[&run_id.at].led_shows.get(&show).is_some_and(|led_show| {
+            led_show.leader.is_chosen() && led_show.leader.ballot() == ballot && led_show.states.is_none()
         });
         if chosen {
             self.rest(run_id.at, show);
@@ -332,8 +332,8 @@ impl World {
                 }
                 Effect::Chosen { last } => {
                     self.counts.add("lead: chosen");
-                    let hosted = self.processes.get(&at).and_then(|process| process.hosted.get(&show));
-                    let Some(ballot) = hosted.map(|hosted| hosted.leader.ballot()) else { return };
+                    let led_show = self.processes.get(&at).and_then(|process| process.led_shows.get(&show));
+                    let Some(ballot) = led_show.map(|led_show| led_show.leader.ballot()) else { return };
                     self.submit(run_id, show, StoreWork::Fold { ballot, last });
                 }
                 Effect::Committed { upto } => self.committed(run_id, show, upto),
@@ -372,16 +372,16 @@ impl World {
         self.rest(at, show);
         let Some(process) = self.processes.get_mut(&at) else { return };
         let run_id = process.run_id();
-        let Some(hosted) = process.hosted.remove(&show) else { return };
+        let Some(led_show) = process.led_shows.remove(&show) else { return };
         self.trace.log(self.now, || format!("{run_id:?} stops leading show {show}: {why:?}"));
-        for Waiting { reply_to, .. } in hosted.under_way.into_iter().flat_map(|batch| batch.waiting) {
+        for Waiting { reply_to, .. } in led_show.under_way.into_iter().flat_map(|batch| batch.waiting) {
             self.answer(run_id, reply_to, ShowAnswer::Unknown);
         }
-        for (_, reply_to) in hosted.mailbox {
+        for (_, reply_to) in led_show.mailbox {
             self.answer(run_id, reply_to, ShowAnswer::Unavailable);
         }
         // A negative answer that is not sent: nothing was done in either case.
-        for Waiting { reply_to, .. } in hosted.unproven {
+        for Waiting { reply_to, .. } in led_show.unproven {
             self.answer(run_id, reply_to, ShowAnswer::Unavailable);
         }
     }
@@ -389,8 +389,9 @@ impl World {
     /// The chosen log was read: folds it, and begins to lead.
     pub fn folded(&mut self, run_id: ProcessRun, show: u8, ballot: Ballot, log: Option<Vec<Entry<Sim>>>) {
         let (now, skew) = (self.now, self.processes[&run_id.at].skew);
-        let hosted = self.processes[&run_id.at].hosted.get(&show);
-        if !hosted.is_some_and(|hosted| hosted.leader.ballot() == ballot && hosted.leader.is_chosen()) {
+        let led_show = self.processes[&run_id.at].led_shows.get(&show);
+        if !led_show.is_some_and(|led_show| led_show.leader.ballot() == ballot && led_show.leader.is_chosen())
+        {
             return;
         }
         let Some(mut log) = log else {
@@ -428,16 +429,17 @@ impl World {
         let Some(decided) = decided else { return };
         self.counts.add("lead: began");
         self.trace.log(now, || format!("{run_id:?} leads show {show} from {} on", log.len()));
-        let Some(hosted) = self.processes.get_mut(&run_id.at).and_then(|p| p.hosted.get_mut(&show)) else {
+        let Some(led_show) = self.processes.get_mut(&run_id.at).and_then(|p| p.led_shows.get_mut(&show))
+        else {
             return;
         };
         // Nothing is visible before the first entry is committed.
-        hosted.states = Some(States { committed: decided.clone(), decided });
-        hosted.log = log;
-        let mut effects = hosted.leader.begin(led.clone(), now);
-        if !self.rules.holds(Rule::LedEntry) && hosted.log.len() == 1 {
+        led_show.states = Some(States { committed: decided.clone(), decided });
+        led_show.log = log;
+        let mut effects = led_show.leader.begin(led.clone(), now);
+        if !self.rules.holds(Rule::LedEntry) && led_show.log.len() == 1 {
             // Only the rule is broken: a show must still be created.
-            if let Ok((_, more)) = hosted.leader.propose(led) {
+            if let Ok((_, more)) = led_show.leader.propose(led) {
                 effects.extend(more);
             }
         }

@@ -212,16 +212,16 @@ impl ShowLeaders {
 
     /// The handle of a show. Obtains the leadership first if this process does not lead the show.
     pub async fn get(&self, show: ShowId) -> Result<ShowHandle, LeaderError> {
-        let host = self.led(show, None).await?;
-        host.is_requested.store(true, Ordering::Relaxed);
-        Ok(host)
+        let handle = self.led(show, None).await?;
+        handle.is_requested.store(true, Ordering::Relaxed);
+        Ok(handle)
     }
 
     /// Leads a show that no request needs. It leaves memory soon after the other regions have caught up.
     async fn lead_for_catch_up(&self, show: ShowId) -> Result<(), LeaderError> {
-        let host = self.led(show, None).await?;
+        let handle = self.led(show, None).await?;
         let newest = self.0.deps.view.show(show).map_or(0, |record| record.epoch);
-        if host.epoch < newest {
+        if handle.epoch < newest {
             // This leader has not learned yet that its epoch is over. The show must be led in the next one.
             return Err(LeaderError::Unavailable("a later epoch has begun".into()));
         }
@@ -235,9 +235,9 @@ impl ShowLeaders {
 
     /// Creates a show, and waits until its first entry is committed. The registry must know the show already.
     pub async fn create(&self, show: ShowId, group: CommandRecord) -> Result<ShowHandle, LeaderError> {
-        let host = self.led(show, Some(group)).await?;
-        host.is_requested.store(true, Ordering::Relaxed);
-        Ok(host)
+        let handle = self.led(show, Some(group)).await?;
+        handle.is_requested.store(true, Ordering::Relaxed);
+        Ok(handle)
     }
 
     /// Sends a command to a show. Makes up to three attempts while the command certainly had no effect.
@@ -248,10 +248,10 @@ impl ShowLeaders {
     ) -> Result<(ShowHandle, CommandResult), LeaderError> {
         let request = Arc::new(request);
         for _ in 0..3 {
-            let host = self.get(show).await?;
-            match host.send(request.clone()).await {
+            let handle = self.get(show).await?;
+            match handle.send(request.clone()).await {
                 Err(LeaderError::Stopped) => {}
-                answer => return Ok((host, answer?)),
+                answer => return Ok((handle, answer?)),
             }
         }
         Err(LeaderError::Unavailable("the show's leader is changing".into()))
@@ -282,7 +282,7 @@ impl ShowLeaders {
     /// The handle of a show, if this process leads the show. The projector reads its state instead of the
     /// journal.
     pub fn get_if_led(&self, show: ShowId) -> Option<ShowHandle> {
-        self.0.active.host(show)
+        self.0.active.handle(show)
     }
 
     /// The seat maps of all shows that this process leads.

@@ -60,13 +60,13 @@ async fn a_booking_needs_two_of_three_regions() {
     let booking = platform.book("eu", show, "A3", None);
     // Only the leader's own store has the entry.
     wait_until("the local store", async || platform.journal("eu", show).await.1.len() == 4).await;
-    let host = platform.engines["eu"].leaders.get(show).await.unwrap();
-    assert_eq!(host.read(Show::counts), [6, 2, 0, 0]);
+    let handle = platform.engines["eu"].leaders.get(show).await.unwrap();
+    assert_eq!(handle.read(Show::counts), [6, 2, 0, 0]);
     let (committed, _) = platform.journal("eu", show).await;
     assert!(committed <= 3 && !booking.is_finished());
     platform.cut("eu", "us", false);
     assert!(matches!(booking.await.unwrap(), Ok(CommandResult::Done { .. })));
-    assert_eq!(host.read(Show::counts), [5, 3, 0, 0]);
+    assert_eq!(handle.read(Show::counts), [5, 3, 0, 0]);
     platform.heal();
     assert_eq!(platform.agree(show).await.len(), 4);
 }

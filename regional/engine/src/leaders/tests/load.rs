@@ -18,7 +18,7 @@ use show::{Cancel, Command, CommandRequest, Event, Key, Method, Reserve, SeatSel
 
 use super::ledger::Ledger;
 use crate::Engine;
-use crate::host::{CommandResult, LeaderError};
+use crate::leaders::{CommandResult, LeaderError};
 
 /// Receives the lines that customers add to the book.
 pub type LogLine = Arc<dyn Fn(&str) + Send + Sync>;
@@ -112,8 +112,8 @@ async fn customer(engine: Engine, shows: Vec<ShowId>, seed: u64, log_line: LogLi
         let answer = engine.leaders.execute(show, keyed_request(show, &key, &what)).await;
         // Customers also take over reservations of others, including customers of a killed process, and
         // cancel them in time: a full hall would only refuse.
-        if let Ok((host, CommandResult::Refused { .. })) = &answer {
-            let live = host.read(|show| {
+        if let Ok((handle, CommandResult::Refused { .. })) = &answer {
+            let live = handle.read(|show| {
                 let live = show.reservations.values().filter(|held| !held.seats.is_empty());
                 live.map(|held| held.id).collect::<Vec<_>>()
             });

@@ -250,7 +250,7 @@ fn led_by(ballot: Ballot, last: &Mark, is_new: bool) -> LeadReason {
 
 /// A leadership whose first entry is committed, and whose task does not run yet.
 pub(super) struct Ready {
-    pub host: ShowHandle,
+    pub handle: ShowHandle,
     task: task::Task,
     /// The groups of the first entry.
     groups: Vec<Arc<CommandRecord>>,
@@ -269,7 +269,7 @@ impl Ready {
             LiveSeatMap::new(ballot.epoch, state.seq - 1, &state, lease.clone(), deps.metrics.clone());
         let committed = Arc::new(RwLock::new(state));
         let own = sender.downgrade();
-        let host = ShowHandle {
+        let handle = ShowHandle {
             epoch: ballot.epoch,
             mailbox: sender,
             committed: committed.clone(),
@@ -284,21 +284,21 @@ impl Ready {
             pending: PendingState::new(committed.clone()),
             in_flight: VecDeque::new(),
             committed,
-            is_requested: host.is_requested.clone(),
+            is_requested: handle.is_requested.clone(),
             seat_map,
             mailbox,
             own,
             refusals: RefusalCache::default(),
         };
-        Self { host, task, groups: groups.into_iter().map(Arc::new).collect() }
+        Self { handle, task, groups: groups.into_iter().map(Arc::new).collect() }
     }
 
     /// Starts the show's task.
     pub fn start(self) {
-        let Self { host, task, groups } = self;
+        let Self { handle, task, groups } = self;
         let (deps, show) = (&task.leaders.0.deps, task.show);
         deps.metrics.shows_active.inc();
-        host.read(|state| deps.projector.committed(show, state.seq, &groups));
+        handle.read(|state| deps.projector.committed(show, state.seq, &groups));
         tokio::spawn(task.run());
     }
 }

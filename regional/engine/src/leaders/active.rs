@@ -37,30 +37,30 @@ enum Slot {
 }
 
 impl Slot {
-    fn host(&self) -> Option<&ShowHandle> {
+    fn handle(&self) -> Option<&ShowHandle> {
         match self {
             Self::Starting { .. } => None,
-            Self::Led(host) => Some(host),
+            Self::Led(handle) => Some(handle),
         }
     }
 }
 
 impl ActiveShows {
-    pub fn host(&self, show: ShowId) -> Option<ShowHandle> {
-        self.slots().get(&show).and_then(Slot::host).cloned()
+    pub fn handle(&self, show: ShowId) -> Option<ShowHandle> {
+        self.slots().get(&show).and_then(Slot::handle).cloned()
     }
 
     pub fn seat_map(&self, show: ShowId) -> Option<Arc<LiveSeatMap>> {
-        self.slots().get(&show).and_then(Slot::host).map(|host| host.seat_map.clone())
+        self.slots().get(&show).and_then(Slot::handle).map(|handle| handle.seat_map.clone())
     }
 
     pub fn seat_maps(&self) -> Vec<Arc<LiveSeatMap>> {
-        self.slots().values().filter_map(Slot::host).map(|host| host.seat_map.clone()).collect()
+        self.slots().values().filter_map(Slot::handle).map(|handle| handle.seat_map.clone()).collect()
     }
 
     pub fn fullest_mailbox(&self) -> usize {
-        let waiting = |host: &ShowHandle| host.mailbox.max_capacity() - host.mailbox.capacity();
-        self.slots().values().filter_map(Slot::host).map(waiting).max().unwrap_or(0)
+        let waiting = |handle: &ShowHandle| handle.mailbox.max_capacity() - handle.mailbox.capacity();
+        self.slots().values().filter_map(Slot::handle).map(waiting).max().unwrap_or(0)
     }
 
     /// Removes every show. Attempts are cancelled; shows that are led stop once no handle is left.
@@ -72,12 +72,12 @@ impl ActiveShows {
 
     /// Removes the show if `mailbox` is that of its present leadership.
     pub fn remove_mailbox(&self, show: ShowId, mailbox: &mpsc::WeakSender<Message>) {
-        self.remove(show, |host| mailbox.upgrade().is_some_and(|own| host.mailbox.same_channel(&own)));
+        self.remove(show, |handle| mailbox.upgrade().is_some_and(|own| handle.mailbox.same_channel(&own)));
     }
 
     fn remove(&self, show: ShowId, is_same: impl FnOnce(&ShowHandle) -> bool) {
         let mut slots = self.slots();
-        let found = slots.get(&show).and_then(Slot::host).is_some_and(is_same);
+        let found = slots.get(&show).and_then(Slot::handle).is_some_and(is_same);
         let removed = if found { slots.remove(&show) } else { None };
         drop(slots);
         drop(removed);
@@ -101,7 +101,7 @@ impl ShowLeaders {
             let (mut outcome, is_own) = {
                 let mut slots = self.0.active.slots();
                 match slots.get(&show) {
-                    Some(Slot::Led(host)) => return Ok(host.clone()),
+                    Some(Slot::Led(handle)) => return Ok(handle.clone()),
                     Some(Slot::Starting { outcome, .. }) => (outcome.clone(), false),
                     None => {
                         let (slot, outcome) = self.start_attempt(show, first.clone());
@@ -150,11 +150,11 @@ impl ShowLeaders {
         }
         let ended = match led {
             Ok(ready) => {
-                let host = ready.host.clone();
-                let attempt = slots.insert(show, Slot::Led(host.clone()));
+                let handle = ready.handle.clone();
+                let attempt = slots.insert(show, Slot::Led(handle.clone()));
                 // The show's task may end at once, and then removes the slot that it finds.
                 ready.start();
-                (attempt, Ok(host))
+                (attempt, Ok(handle))
             }
             Err(error) => (slots.remove(&show), Err(error)),
         };
