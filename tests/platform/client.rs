@@ -178,7 +178,8 @@ impl Request {
             let (status, headers) = (response.status(), response.headers().clone());
             let body = response.bytes().await?.to_vec();
             let is_overloaded = status == StatusCode::SERVICE_UNAVAILABLE
-                && serde_json::from_slice::<Value>(&body).is_ok_and(|problem| problem["code"] == "overloaded");
+                && serde_json::from_slice::<Value>(&body)
+                    .is_ok_and(|problem| problem["code"] == "overloaded");
             if !self.retries || !is_overloaded || refusals >= MAX_RETRIES_OVERLOADED {
                 return Ok(Response { request: self.to_string(), status, headers, body });
             }
@@ -192,9 +193,7 @@ impl Request {
         let mut refusals = 0;
         loop {
             let response = self.send().await?;
-            if !self.retries
-                || response.status() != StatusCode::TOO_MANY_REQUESTS
-                || refusals >= MAX_RETRIES
+            if !self.retries || response.status() != StatusCode::TOO_MANY_REQUESTS || refusals >= MAX_RETRIES
             {
                 return Ok(response);
             }

@@ -222,8 +222,7 @@ pub fn step(line: &str) {
 pub async fn wait_for_all_regions(world: &World) {
     let admin = world.staff("admin", None).await;
     wait_until("every region to be up", Duration::from_secs(120), async || {
-        let cluster =
-            admin.get("/v1/cluster").attempt().await.ok().filter(|response| response.code() == 200);
+        let cluster = admin.get("/v1/cluster").attempt().await.ok().filter(|response| response.code() == 200);
         let regions = cluster.map(|response| crate::client::list(&response.json(), "regions"));
         if regions.is_some_and(|regions| regions.iter().all(|region| region["state"] == "up")) {
             return Some(());

@@ -139,8 +139,8 @@ fn reserve(
                 SeatSelection::Best { .. } => Ok(()),
             }
         }),
-        (Rule::SingleSeatGap, &|| match command.wish {
-            Wish::Seats(_) => no_single_gaps(show, seats.iter().map(|line| line.seat), None),
+        (Rule::SingleSeatGap, &|| match command.selection {
+            SeatSelection::Seats(_) => no_single_gaps(show, seats.iter().map(|line| line.seat), None),
             // The search leaves a single free seat only if it has no alternative.
             SeatSelection::Best { .. } => Ok(()),
         }),

@@ -385,7 +385,7 @@ fn a_move_is_audited_unless_the_customer_made_it() {
             chance,
         });
         let decision =
-            stage.ask(CommandRequest { command, by: Some(by), key: None, trace: None, from: None });
+            stage.submit(CommandRequest { command, by: Some(by), key: None, trace: None, from: None });
         assert!(matches!(decision, Decision::Do(_)), "{decision:?}");
     }
     let entries = (1..).zip(&stage.journal);

@@ -143,7 +143,7 @@ fn corrections_of_a_paid_order_create_notices_for_its_customer() {
     stage.start_payment(reservation, Method::Cash).unwrap();
     let moves = vec![("B4".into(), "A4".into())];
     let reason = "broken".into();
-    stage.tell(Command::MoveSeats(MoveSeats {
+    stage.execute(Command::MoveSeats(MoveSeats {
         reservation,
         moves,
         reason,

@@ -224,7 +224,7 @@ fn answer(
                 .with("payment_id", payment.id),
         ),
         FirstResult::Failed { reason, .. } if &*reason == "amount_too_small" => with_show_headers(
-            host,
+            handle,
             Problem::unprocessable("amount-too-small", "the total is below the provider's minimum")
                 .with("payment_id", payment.id),
         ),

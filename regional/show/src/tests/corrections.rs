@@ -26,7 +26,7 @@ fn moving(reservation: ReservationId, moves: &[(&str, &str)], blocks_old: bool) 
 fn own_move(stage: &mut Stage, reservation: ReservationId, from: &str, to: &str) -> Result<(), Refusal> {
     let (moves, reason, chance) = (vec![(from.to_owned(), to.to_owned())], "mine".to_owned(), stage.chance());
     let command = MoveSeats { reservation, moves, reason, blocks_old: true, by_staff: false, chance };
-    refused(stage.tell(Command::MoveSeats(command)))
+    refused(stage.execute(Command::MoveSeats(command)))
 }
 
 #[track_caller]
@@ -212,7 +212,7 @@ fn a_customer_moves_three_times_and_blocks_no_seat() {
     }
     assert_eq!(scan(&mut stage, old, "1"), Decision::Refuse(Refusal::TicketCanceled));
     assert_wrong_state(own_move(&mut stage, id, "B1", "B4"), "too often");
-    refused(stage.tell(moving(id, &[("B1", "B4")], false))).unwrap();
+    refused(stage.execute(moving(id, &[("B1", "B4")], false))).unwrap();
 }
 
 #[test]
@@ -225,7 +225,7 @@ fn a_customer_moves_only_to_seats_of_the_same_price() {
 
     // Higher prices neither prevent a move nor raise the refund.
     let doubled = facts().prices.into_iter().map(|line| PriceLine { amount: line.amount * 2, ..line });
-    refused(stage.tell(terms(Some(doubled.collect()), None))).unwrap();
+    refused(stage.execute(terms(Some(doubled.collect()), None))).unwrap();
     own_move(&mut stage, id, "A3", "A4").unwrap();
     stage.now = stage.show.starts_at - SignedDuration::from_mins(90);
     stage.cancel(id, None, false).unwrap();
@@ -265,7 +265,7 @@ fn a_customer_cannot_move_after_an_admission_even_with_a_replaced_ticket() {
     let (id, _) = stage.buy(UserId::new(), &["B1"]);
     let ticket = stage.ticket(id);
     own_move(&mut stage, id, "B1", "B2").unwrap();
-    stage.tell(Command::CheckIn(CheckIn { ticket, nonce: "2".into(), at: None, force: true }));
+    stage.execute(Command::CheckIn(CheckIn { ticket, nonce: "2".into(), at: None, force: true }));
     assert_wrong_state(own_move(&mut stage, id, "B2", "B3"), "was used");
 }
 

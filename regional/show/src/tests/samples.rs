@@ -266,7 +266,7 @@ fn corrections() -> Stage {
     }));
     let moves = vec![("A3".into(), "B1".into())];
     let (reason, chance) = ("broken".into(), stage.chance());
-    stage.tell(Command::MoveSeats(MoveSeats {
+    stage.execute(Command::MoveSeats(MoveSeats {
         reservation,
         moves,
         reason,

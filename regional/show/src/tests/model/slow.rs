@@ -416,7 +416,7 @@ impl Slow {
             Command::MoveSeats(moving) => {
                 self.against_moving(moving, now, &mut reasons);
                 let booking = self.bookings.get(&moving.reservation);
-                if moving.by_staff && booking.is_some_and(|b| is_own(asked, b.customer)) {
+                if moving.by_staff && booking.is_some_and(|b| is_own(request, b.customer)) {
                     reasons.refusals.push(Refusal::OwnOrder);
                 }
             }
@@ -1308,7 +1308,7 @@ impl Slow {
                 let paying = self.payments.get_mut(&id).unwrap();
                 paying.money = Money::Failed;
                 paying.is_declined = matches!(outcome, Outcome::Failed { declined: true, .. });
-                paying.told = true;
+                paying.has_outcome = true;
                 paying.settled_at = Some(now);
             }
             Outcome::Completed => {
