@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use crate::client::{Client, list, text};
 use crate::fixtures::{self, adults};
-use crate::world::{Person, World, kill, start, step, wait_until};
+use crate::world::{Person, World, kill, start, step, wait_for_all_regions, wait_until};
 
 /// Personal data is gone everywhere within this time.
 const ERASURE_DEADLINE: Duration = Duration::from_secs(5);
@@ -95,6 +95,7 @@ pub async fn walk(world: Arc<World>) {
     .await;
 
     step("reservations, payments and seats are unchanged; the customer has no address any more");
+    wait_for_all_regions(world).await;
     let manager = world.staff("manager", Some("eu")).await;
     let shown = wait_until("eu to respond", RECOVERY_DEADLINE, async || {
         let response = manager.get(&format!("/v1/reservations/{id}")).attempt().await.ok()?;

@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use crate::client::{Client, list, unique_key};
+use crate::client::{list, unique_key};
 use crate::fixtures::{self, adults};
-use crate::world::{World, kill, start, step, wait_until};
+use crate::world::{World, kill, start, step, wait_for_all_regions, wait_for_regions, wait_until};
 
 const SURVIVOR: &str = "eu";
 const LOST: [&str; 2] = ["us", "ap"];
@@ -28,12 +28,10 @@ pub async fn walk(world: Arc<World>) {
     for region in LOST {
         kill(world, region, Some("postgres")).await;
     }
-    for region in LOST {
-        wait_until("the region to be down", DETECTION_DEADLINE, async || {
-            (state(operator, region).await["state"] == "down").then_some(())
-        })
-        .await;
-    }
+    wait_for_regions(operator, "both regions to be down", DETECTION_DEADLINE, |regions| {
+        regions.iter().all(|region| region["name"] == SURVIVOR || region["state"] == "down")
+    })
+    .await;
     // The outcome of this request stays unknown until there is a majority again; it is repeated under its key below.
     let wanted = customer.post(&reservations, adults(&["A2"])).key(&unique_key());
     let refused = wanted.clone().await;
@@ -74,22 +72,10 @@ pub async fn walk(world: Arc<World>) {
         start(world, region, Some("postgres")).await;
     }
     let returned = std::time::Instant::now();
-    for region in LOST {
-        let is_back = async || {
-            let state = state(operator, region).await;
-            (state["state"] == "up" && state["given_up"] == false).then_some(())
-        };
-        wait_until("the region to be up again", RECOVERY_DEADLINE, is_back).await;
-    }
-    for show in [&show.id, &sold_alone.id] {
-        let whole = async || {
-            let response = operator.get(&format!("/v1/shows/{show}/ownership")).attempt().await.ok()?;
-            let ownership = (response.code() == 200).then(|| response.json())?;
-            (list(&ownership, "replicas").len() == 3 && ownership["state"] == "led").then_some(())
-        };
-        wait_until("the show to have three replicas", RECOVERY_DEADLINE, whole).await;
-    }
-
+    wait_for_regions(operator, "both regions to be up again", RECOVERY_DEADLINE, |regions| {
+        regions.iter().all(|region| region["state"] == "up" && region["given_up"] == false)
+    })
+    .await;
     for region in LOST {
         let db = migrations::pool(&world.run().postgres[region], 1).unwrap().get().await.unwrap();
         let count = "SELECT count(*) FROM show_head WHERE incarnation = 0";
@@ -97,6 +83,15 @@ pub async fn walk(world: Arc<World>) {
             (db.query_one(count, &[]).await.ok()?.get::<_, i64>(0) == 0).then_some(())
         })
         .await;
+    }
+
+    for show in [&show.id, &sold_alone.id] {
+        let whole = async || {
+            let response = operator.get(&format!("/v1/shows/{show}/ownership")).attempt().await.ok()?;
+            let ownership = (response.code() == 200).then(|| response.json())?;
+            (list(&ownership, "replicas").len() == 3 && ownership["state"] == "led").then_some(())
+        };
+        wait_until("the show to have three replicas", RECOVERY_DEADLINE, whole).await;
     }
 
     step(&format!("every show has three replicas again after {:?}", returned.elapsed()));
@@ -114,13 +109,5 @@ pub async fn walk(world: Arc<World>) {
     assert_eq!([&seats["A1"], &seats["A2"], &seats["A3"]], ["sold", "sold", "held"]);
     assert_eq!(fixtures::seat_map(&elsewhere, &sold_alone.id).await["A1"], "sold");
     start(world, SURVIVOR, Some("postgres")).await;
-    wait_until("the last region to be up again", RECOVERY_DEADLINE, async || {
-        (state(operator, SURVIVOR).await["state"] == "up").then_some(())
-    })
-    .await;
-}
-
-async fn state(operator: &Client, region: &str) -> Value {
-    let cluster = operator.get("/v1/cluster").await.ok(200);
-    list(&cluster, "regions").into_iter().find(|known| known["name"] == region).unwrap()
+    wait_for_all_regions(world).await;
 }

@@ -2,13 +2,12 @@
 //! and `marquee archive` must archive nothing that has not ended.
 
 use std::process::{Command, Output};
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
-use crate::client::list;
-use crate::world::{World, step, wait_until};
+use crate::world::{World, step, wait_for_regions, wait_until};
 
 /// Shows return to their home region within this time: after 30 s, and then 50 a second.
 const RETURN_DEADLINE: Duration = Duration::from_secs(180);
@@ -23,19 +22,16 @@ pub async fn walk(world: Arc<World>) {
     step("shows return to their home regions, and every projection catches up with its journal");
     let operator = world.staff("operator", None).await;
     // Shows that an operator moved do not return, so the count need not reach zero; it must only stop changing.
-    let seen = Mutex::new((Vec::new(), Instant::now()));
-    wait_until("the shows to return to their home regions", RETURN_DEADLINE, async || {
-        let cluster = operator.get("/v1/cluster").await.ok(200);
-        let regions = list(&cluster, "regions");
+    let mut seen = (Vec::new(), Instant::now());
+    wait_for_regions(&operator, "the shows to return to their home regions", RETURN_DEADLINE, |regions| {
         let counts: Vec<Value> = regions.iter().map(|region| region["shows_elsewhere"].clone()).collect();
         let settled = |region: &Value| {
             region["state"] == "up" && region["well_for_ms"].as_u64().is_some_and(|ms| ms > RETURN_DELAY_MS)
         };
-        let mut seen = seen.lock().unwrap();
         if counts != seen.0 || !regions.iter().all(settled) {
-            *seen = (counts, Instant::now());
+            seen = (counts, Instant::now());
         }
-        (seen.1.elapsed() > QUIET_PERIOD).then_some(())
+        seen.1.elapsed() > QUIET_PERIOD
     })
     .await;
     for region in world.run().gateways.into_keys() {

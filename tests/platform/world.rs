@@ -12,7 +12,7 @@ use marquee::launcher::{Place, Platform, Service};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use crate::client::{Client, Request, Response, text};
+use crate::client::{Client, Request, Response, list, text};
 
 /// The content of `run.json`. Scripts read this file too, so its format is repeated here instead of using the
 /// launcher's types: an incompatible change of the format fails the tests.
@@ -221,17 +221,29 @@ pub fn step(line: &str) {
 /// would be the second of two.
 pub async fn wait_for_all_regions(world: &World) {
     let admin = world.staff("admin", None).await;
-    wait_until("every region to be up", Duration::from_secs(120), async || {
-        let cluster = admin.get("/v1/cluster").attempt().await.ok().filter(|response| response.code() == 200);
-        let regions = cluster.map(|response| crate::client::list(&response.json(), "regions"));
-        if regions.is_some_and(|regions| regions.iter().all(|region| region["state"] == "up")) {
-            return Some(());
-        }
-        // The call reaches every voter, and would take processor time from the region that catches up.
-        tokio::time::sleep(Duration::from_millis(250)).await;
-        None
+    wait_for_regions(&admin, "every region to be up", Duration::from_secs(300), |regions| {
+        regions.iter().all(|region| region["state"] == "up")
     })
     .await;
+}
+
+/// Waits until the regions in `GET /v1/cluster` meet a condition. The call reaches every voter, so it is repeated only
+/// twice a second: it takes processor time from the recovery that the test waits for.
+pub async fn wait_for_regions(
+    operator: &Client,
+    what: &str,
+    within: Duration,
+    mut condition: impl FnMut(&[Value]) -> bool,
+) {
+    let started = Instant::now();
+    loop {
+        let cluster = operator.get("/v1/cluster").await;
+        if cluster.code() < 500 && condition(&list(&cluster.ok(200), "regions")) {
+            return;
+        }
+        assert!(started.elapsed() < within, "waited {:?} for {what}: {cluster}", started.elapsed());
+        tokio::time::sleep(Duration::from_millis(500)).await;
+    }
 }
 
 /// Kills a service, or all processes of a region or of `global`, with SIGKILL.
