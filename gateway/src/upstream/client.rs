@@ -43,7 +43,7 @@ pub struct OutgoingRequest {
     pace: Pace,
 }
 
-/// Who determines how much time the service has for its response.
+/// What determines how much time the service has for its response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pace {
     Gateway,

@@ -33,9 +33,17 @@ const COMMITTED_WITHIN: Duration = Duration::from_secs(2);
 /// The maximum number of shows that are being led in the background. Each attempt mostly waits for other
 /// regions.
 const AT_ONCE: usize = 128;
-/// Each failed attempt lowers the maximum by one, down to this number, and each success raises it by one. A slow store
-/// that serves too many attempts at once completes none of them before its deadline.
+/// The number of attempts that a takeover begins with, and the lowest maximum. Customers' requests share the queues of
+/// the stores with these attempts, and a slow store that serves too many at once completes none before its deadline.
 const AT_ONCE_MIN: usize = 32;
+/// An attempt takes a few round trips. One that takes longer than this has waited in queues.
+const SLOW_ATTEMPT: Duration = Duration::from_secs(1);
+
+/// The maximum number of attempts after one has ended. It doubles with each round of fast attempts.
+fn next_at_once(at_once: usize, was_fast: bool) -> usize {
+    let next = if was_fast { at_once + 1 } else { at_once - 1 };
+    next.clamp(AT_ONCE_MIN, AT_ONCE)
+}
 
 /// Notifies attempts and leaders of changes in the registry, until `stop`.
 pub async fn notify_leaders(leaders: ShowLeaders, stop: CancellationToken) {
@@ -95,6 +103,12 @@ async fn at(time: Option<Instant>) {
     }
 }
 
+struct EndedAttempt {
+    show: ShowId,
+    took: Duration,
+    result: Result<(), LeaderError>,
+}
+
 struct Takeover {
     leaders: ShowLeaders,
     /// The epoch in which each show was last led, found to be led, or queued.
@@ -104,7 +118,7 @@ struct Takeover {
     queue: VecDeque<ShowId>,
     /// The present maximum of `under_way`.
     at_once: usize,
-    under_way: JoinSet<(ShowId, Result<(), LeaderError>)>,
+    under_way: JoinSet<EndedAttempt>,
     /// Shows that could not be led, with the time of the next attempt, in the order of these times.
     again: VecDeque<(Instant, ShowId)>,
 }
@@ -116,7 +130,7 @@ impl Takeover {
             dealt_with: HashMap::new(),
             uncommitted: HashMap::new(),
             queue: VecDeque::new(),
-            at_once: AT_ONCE,
+            at_once: AT_ONCE_MIN,
             under_way: JoinSet::new(),
             again: VecDeque::new(),
         }
@@ -180,29 +194,36 @@ impl Takeover {
             && let Some(show) = self.queue.pop_front()
         {
             let leaders = self.leaders.clone();
-            self.under_way.spawn(async move { (show, leaders.lead_for_catch_up(show).await) });
+            self.under_way.spawn(async move {
+                let began = Instant::now();
+                let result = leaders.lead_for_catch_up(show).await;
+                EndedAttempt { show, took: began.elapsed(), result }
+            });
         }
         let waits = !self.under_way.is_empty() || !self.again.is_empty();
+        if !waits {
+            self.at_once = AT_ONCE_MIN;
+        }
         self.leaders.0.catching_up.store(waits, Ordering::Relaxed);
     }
 
-    fn ended(&mut self, ended: Result<(ShowId, Result<(), LeaderError>), JoinError>) {
-        let (show, ended) = match ended {
+    fn ended(&mut self, ended: Result<EndedAttempt, JoinError>) {
+        let EndedAttempt { show, took, result } = match ended {
             Ok(ended) => ended,
             Err(error) => return tracing::error!(%error, "an attempt to lead a show was aborted"),
         };
-        match ended {
+        match result {
             // An attempt is stopped with the session that it was made under; the next session makes another.
             Err(error @ (LeaderError::Unavailable(_) | LeaderError::Stopped)) => {
                 tracing::debug!(%show, %error, "cannot lead the show yet");
-                self.at_once = (self.at_once - 1).max(AT_ONCE_MIN);
+                self.at_once = next_at_once(self.at_once, false);
                 self.again.push_back((Instant::now() + RETRY, show));
             }
             Err(LeaderError::Broken(why)) => {
                 tracing::error!(%show, why, "cannot lead a show that was moved to this region");
             }
             // The show is led, was moved elsewhere, or is archived.
-            _ => self.at_once = (self.at_once + 1).min(AT_ONCE),
+            _ => self.at_once = next_at_once(self.at_once, took < SLOW_ATTEMPT),
         }
     }
 
