@@ -5,7 +5,7 @@ use std::time::Duration;
 use common::config::Secret;
 use common::{Money, PaymentId, RefundId, RegionName, ShowId};
 use jiff::Timestamp;
-use regional::payments::{HttpProvider, Means, Provider as _};
+use regional::payments::{ChargeOptions, HttpProvider, Provider as _};
 use show::refund_steps::Refunded;
 use show::steps::{Charge, ChargeStatus, ProviderError};
 
@@ -21,8 +21,8 @@ fn ids() -> (PaymentId, RefundId) {
     (PaymentId::new(show, now, 1), RefundId::new(show, now, 2))
 }
 
-fn card(token: &str) -> Means<'_> {
-    Means { token, return_url: None }
+fn card(token: &str) -> ChargeOptions<'_> {
+    ChargeOptions { token, return_url: None }
 }
 
 fn euros(amount: i64) -> Money {
