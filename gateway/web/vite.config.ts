@@ -54,15 +54,16 @@ export default defineConfig({
     assetsInlineLimit: 0,
     rolldownOptions: {
       output: {
-        // A page loads one script that all pages share, its own, and at most one that its kin shares.
+        // A page loads one script that all pages share, its own, and those that related pages share.
         codeSplitting: {
           groups: [
-            { name: 'films', test: /src\/(ui\/(poster|business-day)|customer\/browse|text\/(\w+\/)?browse)/ },
+            { name: 'films', test: /src\/(ui\/(poster|business-day|runtime)|customer\/browse|text\/(\w+\/)?browse)/ },
             { name: 'operator', test: /src\/(operator\/[^/]+$|text\/(\w+\/)?operator)/ },
             { name: 'staff', test: /src\/(staff\/frame|text\/(\w+\/)?staff)/ },
             {
+              // Without the modules that a show's page does not use, since that page has the smallest budget.
               name: 'shared',
-              test: /node_modules\/preact|src\/(api|ui(?!\/(poster|business-day)))\/|src\/text\/(\w+\/)?(ui|problems|language)/,
+              test: /node_modules\/preact|src\/(api|ui(?!\/(poster|business-day|runtime|deadline|signed-in)))\/|src\/text\/(\w+\/)?(ui|problems|language)/,
               priority: 1,
             },
           ],

@@ -1,4 +1,4 @@
-// The page's language, and the locale for numbers and times.
+// The page's language, and the locale for numbers and times that belong to no cinema.
 
 import { store, stored } from '../api/storage.ts';
 

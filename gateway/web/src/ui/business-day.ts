@@ -21,13 +21,13 @@ export function businessDay(zone: string, at: number): string {
 
 const relative = new Intl.RelativeTimeFormat(language, { numeric: 'auto' });
 
-/** "Today", "Tomorrow" or the weekday, with the date. Both parameters are business days. */
-export function dayName(day: string, today: string): { name: string; date: string } {
+/** "Today", "Tomorrow" or the weekday, with the date. `day` and `today` are business days. */
+export function dayName(day: string, today: string, currency?: string): { name: string; date: string } {
   const at = new Date(`${day}T00:00:00Z`);
   const ahead = Math.round((at.getTime() - Date.parse(`${today}T00:00:00Z`)) / (24 * HOUR_MS));
   const name = ahead === 0 || ahead === 1 ? relative.format(ahead, 'day') : format(at, { weekday: 'long' });
   return {
     name: name[0]!.toLocaleUpperCase(locale) + name.slice(1),
-    date: format(at, { day: 'numeric', month: 'short' }),
+    date: format(at, { day: 'numeric', month: 'short' }, currency),
   };
 }

@@ -1,8 +1,8 @@
-// Formats amounts. Decimals follow ISO 4217, as the API does. `Intl` reports no decimals for HUF, IDR, COP and others,
-// which would show prices a hundredfold.
+// Formats amounts as usual in the country of their currency. Decimals follow ISO 4217, as the API does. `Intl` reports
+// no decimals for HUF, IDR, COP and others, which would show prices a hundredfold.
 
 import type { Money } from '../api/types.ts';
-import { locale } from '../text/language.ts';
+import { localeOf } from './country.ts';
 
 const DECIMALS: Record<string, number> = Object.fromEntries([
   ...'BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF'.split(' ').map(code => [code, 0]),
@@ -18,7 +18,8 @@ const formats = new Map<string, Intl.NumberFormat>();
 function formatOf(currency: string): Intl.NumberFormat {
   let format = formats.get(currency);
   if (!format) {
-    const style = { style: 'currency', currency } as const;
+    const locale = localeOf(currency);
+    const style = { style: 'currency', currency, numberingSystem: 'latn' } as const;
     const decimals = decimalsOf(currency);
     const usual = new Intl.NumberFormat(locale, style).resolvedOptions().maximumFractionDigits ?? decimals;
     format = new Intl.NumberFormat(locale, {

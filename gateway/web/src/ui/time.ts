@@ -1,30 +1,41 @@
-// Formats times in the cinema's time zone, independent of the device's.
+// Formats times in the cinema's time zone and as usual in its country, with words in the visitor's language.
+// The cinema's currency identifies the country (country.ts).
 
-import { locale } from '../text/language.ts';
+import { language } from '../text/language.ts';
+import { localeOf } from './country.ts';
 
-const formats = new Map<string, Intl.DateTimeFormat>();
-/** `options` without a time zone format the value as UTC. */
-export function format(value: Date, options: Intl.DateTimeFormatOptions): string {
-  const name = JSON.stringify(options);
-  let found = formats.get(name);
-  if (!found) formats.set(name, (found = new Intl.DateTimeFormat(locale, { timeZone: 'UTC', ...options })));
-  return found.format(value);
+let pageCurrency: string | undefined;
+/** Sets the default on a page about one cinema. Lists of several cinemas pass the currency with each time. */
+export function setPageCurrency(currency: string | undefined): void {
+  pageCurrency = currency;
 }
 
-/** Treats a local time as UTC, so that it is formatted unchanged: "2026-11-21T20:15:00+01:00" becomes 20:15. */
-const wallClock = (local: string) => new Date(`${local.slice(0, 19)}Z`);
+/** Browsers have no data for most pairs such as `en-BR`, so the clock and the order are taken from the country's locale. */
+function createFormat(options: Intl.DateTimeFormatOptions, currency: string | undefined): Intl.DateTimeFormat {
+  const usual = new Intl.DateTimeFormat(localeOf(currency), { day: 'numeric', month: 'long', hour: 'numeric' });
+  // English has both "21 November" and "November 21"; German has one order.
+  const words = language === 'en' && usual.formatToParts()[0]!.type === 'day' ? 'en-GB' : language;
+  return new Intl.DateTimeFormat(words, { timeZone: 'UTC', hourCycle: usual.resolvedOptions().hourCycle, ...options });
+}
 
-export const clockTime = (local: string) => format(wallClock(local), { hour: 'numeric', minute: '2-digit' });
-export const longDate = (local: string) => format(wallClock(local), { weekday: 'long', day: 'numeric', month: 'long' });
-export const shortDate = (local: string) =>
-  format(wallClock(local), { day: 'numeric', month: 'short', year: 'numeric' });
-export const dateAndTime = (local: string) => `${longDate(local)}, ${clockTime(local)}`;
+const formats: Record<string, Intl.DateTimeFormat> = {};
+/** `options` without a time zone format the value as UTC. */
+export const format = (value: Date, options: Intl.DateTimeFormatOptions, currency = pageCurrency): string =>
+  (formats[currency + JSON.stringify(options)] ??= createFormat(options, currency))
+    .format(value)
+    // Prevents a line break in "8:00 PM".
+    .replace(/\s(?=[ap]m)/i, '\u00a0');
+
+/** Treats a local time as UTC, so that it is formatted unchanged: "2026-11-21T20:15:00+01:00" becomes 20:15. */
+const wallClock = (options: Intl.DateTimeFormatOptions) => (local: string, currency?: string) =>
+  format(new Date(`${local.slice(0, 19)}Z`), options, currency);
+
+export const clockTime = wallClock({ hour: 'numeric', minute: '2-digit' });
+export const longDate = wallClock({ weekday: 'long', day: 'numeric', month: 'long' });
+export const shortDate = wallClock({ day: 'numeric', month: 'short', year: 'numeric' });
+export const dateAndTime = (local: string, currency?: string) =>
+  `${longDate(local, currency)}, ${clockTime(local, currency)}`;
 
 /** An instant in the visitor's time zone, such as a sign-in. */
 export const instant = (utc: string) =>
-  new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' }).format(new Date(utc));
-
-export const runtime = (minutes: number) => {
-  const [hours, rest] = [Math.floor(minutes / 60), minutes % 60];
-  return [hours && `${hours} h`, rest && `${rest} min`].filter(Boolean).join(' ');
-};
+  format(new Date(utc), { dateStyle: 'medium', timeStyle: 'short', timeZone: undefined });

@@ -40,7 +40,7 @@ test('customer pages have no accessibility faults', async () => {
     .waitFor();
   await page.getByRole('button', { name: 'Cancel tickets' }).click();
   await page.getByRole('checkbox').first().uncheck();
-  await page.locator('.quote').getByText('€12.50').waitFor();
+  await page.locator('.quote').getByText('12,50 €').waitFor();
   await check(page, 'cancellation');
   await page.getByRole('dialog').locator('.primary').click();
   await page.locator('.ticket:not(.valid)').waitFor();

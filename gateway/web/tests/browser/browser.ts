@@ -1,6 +1,7 @@
 // What the browser tests share. README.md describes the environment variables that choose the platform.
 
 import assert from 'node:assert/strict';
+import { rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, afterEach } from 'node:test';
@@ -31,7 +32,10 @@ afterEach(async () => {
   }
   assert.deepEqual(pageErrors.splice(0), []);
 });
-after(() => browser.close());
+after(async () => {
+  await browser.close();
+  rmSync(cameraFile, { force: true });
+});
 
 /** A new visitor. Errors of the page fail the test that opened it. */
 export async function visit(path: string, options: BrowserContextOptions = {}): Promise<Page> {

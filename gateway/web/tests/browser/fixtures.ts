@@ -14,9 +14,9 @@ export const dayIn = (days: number) => new Date(Date.now() + days * 86_400_000).
 export const newFilm = (title = 'Night Train') =>
   post<Film>('/v1/movies', { title: unique(title), runtime_min: 100, release_date: '2020-01-01' });
 
-export function newCinema(name = 'Roxy', region = here): Promise<Cinema> {
+export function newCinema(name = 'Roxy', region = here, more: Partial<Cinema> = {}): Promise<Cinema> {
   const place = { address: '1 Test Street', latitude: 50, longitude: 8, time_zone: 'Europe/Berlin', currency: 'EUR' };
-  return post<Cinema>('/v1/cinemas', { name: unique(name), ...place }, region);
+  return post<Cinema>('/v1/cinemas', { name: unique(name), ...place, ...more }, region);
 }
 
 interface Wanted {

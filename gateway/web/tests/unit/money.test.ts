@@ -7,10 +7,19 @@ const written = (amount: number, currency: string) => money({ amount, currency }
 
 test('decimals are those of ISO 4217, whatever Intl reports', () => {
   assert.deepEqual(['EUR', 'JPY', 'KWD', 'HUF', 'IDR', 'COP'].map(decimalsOf), [2, 0, 3, 2, 2, 2]);
-  assert.match(written(1250, 'EUR'), /12\.50/);
+  assert.match(written(1250, 'EUR'), /12[.,]50/);
   assert.match(written(1900, 'JPY'), /1,900$/);
-  assert.match(written(250_000, 'HUF'), /2,500$/);
-  assert.match(written(250_050, 'HUF'), /2,500\.50$/);
+  assert.match(written(250_000, 'HUF'), /^2 ?500 Ft$/);
+  assert.match(written(250_050, 'HUF'), /^2 ?500,50 Ft$/);
+});
+
+test('amounts are written as in the country of their currency, with Latin digits', () => {
+  assert.deepEqual(
+    ['USD', 'GBP', 'PLN', 'BRL', 'AUD'].map(currency => written(1250, currency)),
+    ['$12.50', '£12.50', '12,50 zł', 'R$ 12,50', '$12.50'],
+  );
+  assert.match(written(1250, 'EGP'), /12\.50/);
+  assert.match(written(500, 'XOF'), /500/);
 });
 
 test('amounts are added in minor units', () => {

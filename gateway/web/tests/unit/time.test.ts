@@ -3,10 +3,20 @@ import { test } from 'node:test';
 
 import { announcedMinutes, deadline, minutesAndSeconds } from '../../src/ui/deadline.ts';
 import { businessDay, dayName } from '../../src/ui/business-day.ts';
-import { clockTime, runtime } from '../../src/ui/time.ts';
+import { runtime } from '../../src/ui/runtime.ts';
+import { clockTime, shortDate } from '../../src/ui/time.ts';
 
 test('a time is the cinema’s, wherever the device is', () => {
   assert.match(clockTime('2026-11-21T20:15:00+09:00'), /(20|8):15/);
+});
+
+test('the clock and the order of a date are those of the cinema’s country, and a time does not wrap', () => {
+  const at = '2026-11-21T20:15:00Z';
+  const written = (currency: string) => `${shortDate(at, currency)} ${clockTime(at, currency)}`;
+  assert.equal(written('USD'), 'Nov 21, 2026 8:15\u00a0PM');
+  assert.equal(written('AUD'), '21 Nov 2026 8:15\u00a0pm');
+  assert.equal(written('JPY'), 'Nov 21, 2026 20:15');
+  for (const currency of ['EUR', 'PLN', 'BRL']) assert.equal(written(currency), '21 Nov 2026 20:15');
 });
 
 test('a day begins at six in the morning, in the cinema’s zone', () => {

@@ -1,5 +1,5 @@
 import type { Film } from '../../api/types.ts';
-import { runtime } from '../../ui/time.ts';
+import { runtime } from '../../ui/runtime.ts';
 
 /** "Thriller · 2 h 32 min · PG-13" */
 export const filmFacts = (film: Partial<Film>): string =>

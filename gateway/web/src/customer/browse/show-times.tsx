@@ -1,5 +1,6 @@
 import type { Show } from '../../api/types.ts';
 import { browse } from '../../text/browse.ts';
+import { currencyOf } from '../../ui/country.ts';
 import { clockTime } from '../../ui/time.ts';
 import { roomOf } from './schedule.ts';
 
@@ -11,7 +12,7 @@ export const ShowTimes = ({ shows }: { shows: Show[] }) => (
       return (
         <li key={show.id}>
           <a class={`time ${room}`} href={`/shows/${show.id}`}>
-            <strong>{clockTime(show.starts_at_local)}</strong>
+            <strong>{clockTime(show.starts_at_local, currencyOf(show))}</strong>
             <span>{room === 'plenty' ? show.hall_name : browse.room[room]}</span>
           </a>
         </li>

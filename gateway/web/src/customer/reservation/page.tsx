@@ -12,7 +12,7 @@ import { useLoad } from '../../ui/hooks.ts';
 import { idInAddress, mount, setTitle } from '../../ui/mount.tsx';
 import { ProblemPage } from '../../ui/problem.tsx';
 import { SignedIn } from '../../ui/signed-in.tsx';
-import { clockTime, longDate } from '../../ui/time.ts';
+import { clockTime, longDate, setPageCurrency } from '../../ui/time.ts';
 import { FirstPassword } from '../account/first-password.tsx';
 import { Held } from './held.tsx';
 import { LostLinks } from './lost-links.tsx';
@@ -79,6 +79,7 @@ function ReservationPage() {
   const pending = data?.pending;
   const { show, status } = reservation;
   const title = pending ? text.titles.pending : text.titles[status];
+  setPageCurrency(reservation.total.currency);
   setTitle(`${title}: ${show.title}`);
   return (
     <article class="reservation">

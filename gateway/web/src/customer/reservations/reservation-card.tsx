@@ -12,7 +12,8 @@ export const ReservationCard = ({
   <a class={`booking ${status}`} href={`/reservations/${id}`}>
     <FilmPicture showId={show_id} />
     <time dateTime={show.starts_at}>
-      <strong>{clockTime(show.starts_at_local)}</strong> {shortDate(show.starts_at_local)}
+      <strong>{clockTime(show.starts_at_local, total.currency)}</strong>{' '}
+      {shortDate(show.starts_at_local, total.currency)}
     </time>
     <span>
       <strong>{show.title}</strong>

@@ -6,11 +6,12 @@ import type { Reservation, SeatLayout, Show } from '../../api/types.ts';
 import { followSeats } from '../../seat-map/feed.ts';
 import { createHall } from '../../seat-map/seats.ts';
 import { show as text } from '../../text/show.ts';
+import { currencyOf } from '../../ui/country.ts';
 import { FilmPicture } from '../../ui/film-picture.tsx';
 import { useLoad } from '../../ui/hooks.ts';
 import { idInAddress, mount, setTitle } from '../../ui/mount.tsx';
 import { ProblemPage } from '../../ui/problem.tsx';
-import { clockTime, dateAndTime, longDate } from '../../ui/time.ts';
+import { clockTime, dateAndTime, longDate, setPageCurrency } from '../../ui/time.ts';
 import { Choice } from './choice.tsx';
 import { StillHeld } from './still-held.tsx';
 
@@ -32,6 +33,7 @@ async function load(): Promise<{ show: Show; layout: SeatLayout; change: Reserva
   ]);
   // The device's clock may be wrong. A second response, which is not part of the HTML, has the server's time.
   if (whyClosed(show)) await read('/v1/shows/{id}', { path });
+  setPageCurrency(currencyOf(show));
   setTitle(`${show.title}, ${dateAndTime(show.starts_at_local)}`);
   return { show, layout, change };
 }

@@ -47,8 +47,8 @@ export function Booking({ reservation, onChange }: Props) {
         <p class={`state ${status}`}>{text.states[status]}</p>
         <h2>{reference}</h2>
         <p>
-          <a href={`/staff/bookings?show=${show_id}`}>{show.title}</a>, {dateAndTime(show.starts_at_local)},{' '}
-          {show.cinema_name}, {show.hall_name}
+          <a href={`/staff/bookings?show=${show_id}`}>{show.title}</a>,{' '}
+          {dateAndTime(show.starts_at_local, reservation.total.currency)}, {show.cinema_name}, {show.hall_name}
         </p>
         <p class="soft">
           {text.bookedAt(instant(reservation.created_at))} {reservation.contact_email ?? text.noContact}{' '}

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { call, read } from '../../api/client.ts';
 import type { Reservation } from '../../api/types.ts';
 import { bookings as text } from '../../text/bookings.ts';
+import { currencyOf } from '../../ui/country.ts';
 import { useLoad } from '../../ui/hooks.ts';
 import { money } from '../../ui/money.ts';
 import { ProblemPage } from '../../ui/problem.tsx';
@@ -31,7 +32,7 @@ export function ShowBookings({ showId }: { showId: string }) {
     <section>
       <header class="section-head">
         <h2>
-          {show.title}, {dateAndTime(show.starts_at_local)}
+          {show.title}, {dateAndTime(show.starts_at_local, currencyOf(show))}
         </h2>
         <input
           type="search"

@@ -9,6 +9,7 @@ import { followSeats } from '../../seat-map/feed.ts';
 import { createHall } from '../../seat-map/seats.ts';
 import { counter as text } from '../../text/counter.ts';
 import { staff } from '../../text/staff.ts';
+import { currencyOf } from '../../ui/country.ts';
 import { useLoad } from '../../ui/hooks.ts';
 import { idInAddress, setTitle } from '../../ui/mount.tsx';
 import { ProblemPage } from '../../ui/problem.tsx';
@@ -42,8 +43,8 @@ function Counter() {
       <header>
         <h1>{show.title}</h1>
         <p class="lead">
-          {longDate(show.starts_at_local)}, <strong>{clockTime(show.starts_at_local)}</strong> · {show.cinema_name},{' '}
-          {show.hall_name}
+          {longDate(show.starts_at_local, currencyOf(show))},{' '}
+          <strong>{clockTime(show.starts_at_local, currencyOf(show))}</strong> · {show.cinema_name}, {show.hall_name}
         </p>
       </header>
       {isClosed && <p class="notice">{staff.problems['not-on-sale']}</p>}

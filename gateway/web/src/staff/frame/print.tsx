@@ -64,7 +64,7 @@ function Paper({
             <section key={id}>
               <h1>{show.title}</h1>
               <p>
-                {dateAndTime(show.starts_at_local)}
+                {dateAndTime(show.starts_at_local, seat?.price.currency)}
                 <br />
                 {show.cinema_name}, {show.hall_name}
               </p>

@@ -9,6 +9,7 @@ import { useStore } from '../../ui/hooks.ts';
 import { mount, setTitle } from '../../ui/mount.tsx';
 import { ProblemPage } from '../../ui/problem.tsx';
 import { SignedIn } from '../../ui/signed-in.tsx';
+import { setPageCurrency } from '../../ui/time.ts';
 import { isStaff, useWorkplace } from './workplace.ts';
 
 const PAGES = [
@@ -42,6 +43,7 @@ function ForStaff({ title, children }: { title: string; children: ComponentChild
 
 function AtWork({ children }: { children: (cinema: Cinema) => ComponentChildren }) {
   const { cinema, cinemas, choose, problem, reload } = useWorkplace();
+  setPageCurrency(cinema?.currency);
   const here = location.pathname;
   return (
     <>

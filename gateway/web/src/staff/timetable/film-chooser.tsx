@@ -4,7 +4,7 @@ import { read } from '../../api/client.ts';
 import type { Cinema, Film } from '../../api/types.ts';
 import { timetable as text } from '../../text/timetable.ts';
 import { useLoad } from '../../ui/hooks.ts';
-import { runtime } from '../../ui/time.ts';
+import { runtime } from '../../ui/runtime.ts';
 import { Note } from '../frame/note.tsx';
 
 const SHOWN = 6;
