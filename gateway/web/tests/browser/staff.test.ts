@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
 
+import { halls } from '../../src/text/en/halls.ts';
 import { get, until } from './api.ts';
 import { check } from './axe.ts';
 import { visitAs, workAt } from './browser.ts';
@@ -96,12 +97,26 @@ test('a hall is drawn, with undo, and saved', async () => {
   await page.keyboard.press('Control+z');
   await page.getByRole('button', { name: 'Save 112 seats' }).waitFor();
 
+  // The marked row disappears, first by its removal and then by undo.
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  await press('Row H');
+  await press(halls.removeRow);
+  await page.getByRole('button', { name: 'Save 98 seats' }).waitFor();
+  await press(halls.undo);
+  await press('Row H');
+  await press(halls.rowBehind);
+  await page.getByRole('button', { name: 'Save 126 seats' }).waitFor();
+  await press(halls.undo);
+  await page.getByText(halls.markHint).waitFor();
+
   await page.getByText('Companion', { exact: true }).click();
   await place(0, 0).click();
   await page.getByText('A 1: a companion seat needs a wheelchair space').waitFor();
   assert.ok(await save.isDisabled());
   await page.keyboard.press('Control+z');
 
+  await save.click();
+  await focused(page, page.getByLabel('Name'));
   await page.getByLabel('Name').fill(`Hall ${Date.now()}`);
   await save.click();
   await page.waitForURL(/\/staff\/halls\/hal_/);

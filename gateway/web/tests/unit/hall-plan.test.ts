@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { reduce } from '../../src/staff/hall/history.ts';
 import type { SeatType } from '../../src/api/types.ts';
 import * as plans from '../../src/staff/hall/plan.ts';
 
@@ -92,4 +93,12 @@ test('a companion seat stands beside its wheelchair space, whatever their number
   assert.deepEqual(plans.faultsOf(oddAndEven), []);
   assert.deepEqual(plans.faultsOf(plans.insertColumn(oddAndEven, 2)), [{ kind: 'companion', seat: 'A 3' }]);
   assert.deepEqual(names(plans.paint(plans.insertColumn(oddAndEven, 5), 0, 5, 'standard')), ['A:5 3 1 2 12a 6']);
+});
+
+test('a stroke is one step of undo, also if its first place does not change', () => {
+  let state = { past: [] as string[], present: '', future: [] as string[] };
+  for (const stroke of [['a'], ['', 'b', 'c']]) {
+    stroke.forEach((added, i) => (state = reduce(state, { change: text => text + added, joins: i > 0 })));
+  }
+  assert.deepEqual([state.present, reduce(state, 'undo').present], ['abc', 'a']);
 });

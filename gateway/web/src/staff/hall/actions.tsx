@@ -15,11 +15,12 @@ interface Props {
 
 /** What can be done with the marked row or column, or with the whole hall. */
 export function Actions({ plan, marked, type, onChange, onMark }: Props) {
-  const action = (name: string, change: () => Plan, next = marked) => (
+  /** `next` is the mark after the change; null removes it. */
+  const action = (name: string, change: () => Plan, next: Mark | null = marked ?? null) => (
     <Button
       onClick={() => {
         onChange(change());
-        onMark(next);
+        onMark(next ?? undefined);
       }}
     >
       {name}
@@ -43,7 +44,7 @@ export function Actions({ plan, marked, type, onChange, onMark }: Props) {
         {action(text.fill, () => plans.paintColumn(plan, at, type))}
         {action(text.aisleBefore, () => plans.insertColumn(plan, at), { column: at + 1 })}
         {action(text.aisleAfter, () => plans.insertColumn(plan, at + 1))}
-        {action(text.removeColumn, () => plans.removeColumn(plan, at), undefined)}
+        {action(text.removeColumn, () => plans.removeColumn(plan, at), null)}
       </p>
     );
   }
@@ -73,7 +74,7 @@ export function Actions({ plan, marked, type, onChange, onMark }: Props) {
       )}
       {action(text.rowBehind, () => plans.insertRow(plan, row + 1, false), { row: row + 1 })}
       {action(text.aisleBehind, () => plans.insertRow(plan, row + 1, true))}
-      {action(text.removeRow, () => plans.removeRow(plan, row), undefined)}
+      {action(text.removeRow, () => plans.removeRow(plan, row), null)}
     </p>
   );
 }

@@ -9,7 +9,7 @@ import { Note } from '../frame/note.tsx';
 import { Actions } from './actions.tsx';
 import { Grid, type Mark } from './grid.tsx';
 import { useHistory } from './history.ts';
-import { faultsOf, paint, type Plan, seatCount } from './plan.ts';
+import { faultsOf, paint, type Plan, seatCount, widthOf } from './plan.ts';
 import { Preview } from './preview.tsx';
 import { SEAT_TYPES, useSeatPictures } from './symbols.ts';
 
@@ -20,17 +20,23 @@ const FAULTS_SHOWN = 5;
 interface Props {
   initial: Plan;
   isNew: boolean;
+  /** Checks the fields outside the editor before saving. */
+  validate?: () => boolean;
   onSave: (plan: Plan) => Promise<void>;
 }
 
-export function Editor({ initial, isNew, onSave }: Props) {
+export function Editor({ initial, isNew, validate, onSave }: Props) {
   const { present: plan, change, undo, redo } = useHistory(initial);
   const [type, setType] = useState<SeatType | undefined>('premium');
-  const [marked, mark] = useState<Mark>();
+  const [lastMark, mark] = useState<Mark>();
+  // Undo and redo can remove the marked row or column.
+  const exists = lastMark && ('row' in lastMark ? lastMark.row < plan.length : lastMark.column < widthOf(plan));
+  const marked = exists ? lastMark : undefined;
   const [saved, setSaved] = useState(isNew ? undefined : initial);
   const pictures = useSeatPictures();
   const faults = faultsOf(plan);
   const { busy, problem, run } = useSubmit(async () => {
+    if (validate && !validate()) return;
     await onSave(plan);
     setSaved(plan);
   });

@@ -4,12 +4,14 @@ interface State<T> {
   past: T[];
   present: T;
   future: T[];
+  /** Whether the current step has changed something. A stroke may begin on a place that it does not change. */
+  hasStep?: boolean;
 }
 type Action<T> = 'undo' | 'redo' | { change: (before: T) => T; joins: boolean };
 
 const MOST_STEPS = 200;
 
-function reduce<T>({ past, present, future }: State<T>, action: Action<T>): State<T> {
+export function reduce<T>({ past, present, future, hasStep }: State<T>, action: Action<T>): State<T> {
   if (action === 'undo') {
     const before = past.at(-1);
     return before === undefined
@@ -21,8 +23,9 @@ function reduce<T>({ past, present, future }: State<T>, action: Action<T>): Stat
     return after === undefined ? { past, present, future } : { past: [...past, present], present: after, future: rest };
   }
   const next = action.change(present);
-  if (next === present) return { past, present, future };
-  return { past: action.joins ? past : [...past, present].slice(-MOST_STEPS), present: next, future: [] };
+  const joins = action.joins && !!hasStep;
+  if (next === present) return { past, present, future, hasStep: joins };
+  return { past: joins ? past : [...past, present].slice(-MOST_STEPS), present: next, future: [], hasStep: true };
 }
 
 /** A value with undo and redo, also by Ctrl+Z and Ctrl+Shift+Z or Ctrl+Y. */

@@ -1,6 +1,6 @@
 // Edits the seats of a hall. `/staff/halls/new` adds one to the chosen cinema.
 
-import { useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 
 import { call, read } from '../../api/client.ts';
 import type { Cinema } from '../../api/types.ts';
@@ -54,15 +54,17 @@ function KnownHall() {
 
 function NewHall({ cinema }: { cinema: Cinema }) {
   const [name, setName] = useState('');
+  const form = useRef<HTMLFormElement>(null);
   return (
     <>
       <h1 class="staff-title">{text.newHall}</h1>
-      <div class="hall-name">
-        <Field label={text.name} name="name" value={name} onText={setName} maxLength={100} />
-      </div>
+      <form class="hall-name" ref={form} onSubmit={event => event.preventDefault()}>
+        <Field label={text.name} name="name" value={name} onText={setName} maxLength={100} required />
+      </form>
       <Editor
         initial={newPlan(8, 14)}
         isNew
+        validate={() => form.current!.reportValidity()}
         onSave={async plan => {
           const body = { name: name.trim(), rows: layoutOf(plan) };
           const hall = await call('post', '/v1/cinemas/{id}/halls', { path: { id: cinema.id }, body });
