@@ -11,13 +11,14 @@ import type { KnownTicket } from './verdict.ts';
 interface Props {
   list: DoorList;
   onCode: (code: string) => Promise<void>;
+  onSearch: (reference: string) => void;
   onAdmit: (ticket: KnownTicket) => Promise<void>;
   /** After a visitor left or a scan was undone. */
   onChange: () => void;
 }
 
 /** Admission without the camera: by the booking's reference, or with a hand scanner, which types the QR code's text. */
-export function ByReference({ list, onCode, onAdmit, onChange }: Props) {
+export function ByReference({ list, onCode, onSearch, onAdmit, onChange }: Props) {
   const [typed, setTyped] = useState('');
   const [reference, setReference] = useState<string>();
   const { busy, run } = useSubmit(async () => {
@@ -26,7 +27,8 @@ export function ByReference({ list, onCode, onAdmit, onChange }: Props) {
     setTyped('');
     const isReference = /^\w{4,12}$/.test(code);
     setReference(isReference ? code.toUpperCase() : undefined);
-    if (!isReference) await onCode(code);
+    if (isReference) onSearch(code.toUpperCase());
+    else await onCode(code);
   });
   const found = list.tickets.filter(ticket => ticket.reference === reference);
   return (

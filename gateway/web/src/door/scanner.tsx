@@ -103,6 +103,12 @@ export function Scanner({ showId, shows }: { showId: string; shows: Show[] }) {
     // `known` contains the change. The server's list may contain it only later.
     list.update(() => known);
   };
+  const onSearch = (reference: string) => {
+    // The verdict belongs to the previous visitor.
+    setVerdict(undefined);
+    // The booking may be newer than the list.
+    if (!known.tickets.some(ticket => ticket.reference === reference)) void list.reload();
+  };
   return (
     <>
       <p class="admitted">
@@ -124,6 +130,7 @@ export function Scanner({ showId, shows }: { showId: string; shows: Show[] }) {
       <ByReference
         list={known}
         onCode={code => decide(() => admitCode(known, code))}
+        onSearch={onSearch}
         onAdmit={(ticket: KnownTicket) => decide(() => admitKnown(known, ticket))}
         onChange={afterChange}
       />

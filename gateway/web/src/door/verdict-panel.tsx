@@ -4,13 +4,16 @@ import { ui } from '../text/ui.ts';
 import { clockTime, instant } from '../ui/time.ts';
 import type { Verdict } from './verdict.ts';
 
+/** On a phone, the camera's picture pushes the verdict off the screen. */
+const reveal = (element: HTMLElement | null) => element?.scrollIntoView({ block: 'nearest' });
+
 /** The last decision, large enough to be read from a distance. */
 export function VerdictPanel({ verdict, shows }: { verdict: Verdict | undefined; shows: Show[] }) {
   if (!verdict) return <p class="verdict none">{text.ready}</p>;
   const { admitted, reason, seat, category, at, alone } = verdict;
   const other = shows.find(({ id }) => id === verdict.show);
   return (
-    <div class={`verdict ${admitted ? 'good' : 'stop'}`} role="alert">
+    <div class={`verdict ${admitted ? 'good' : 'stop'}`} role="alert" ref={reveal}>
       <svg viewBox="0 0 24 24" aria-hidden="true">
         <path d={admitted ? 'M4 12.5 10 18.5 20 6.5' : 'M5.5 5.5 18.5 18.5M18.5 5.5 5.5 18.5'} />
       </svg>

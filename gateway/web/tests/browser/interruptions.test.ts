@@ -186,4 +186,11 @@ test('without a camera, codes are typed; a ticket of another show is refused', a
   await page.getByLabel('Code of the booking').fill(token);
   await page.keyboard.press('Enter');
   await page.getByRole('alert').getByText('Another show').waitFor();
+
+  // The next visitor has only just bought a ticket.
+  const { reference } = await sell(show, 1);
+  await page.getByLabel('Code of the booking').fill(reference);
+  await page.keyboard.press('Enter');
+  await page.getByRole('button', { name: /^Admit seat/ }).waitFor();
+  await page.locator('.verdict.none').waitFor();
 });
