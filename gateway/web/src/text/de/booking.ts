@@ -12,7 +12,7 @@ export const booking: typeof en = {
     canceled: 'Storniert',
     refunded: 'Erstattet',
   },
-  heldFor: 'Ihre Plätze sind reserviert für',
+  heldFor: 'Noch reserviert für',
   minutesLeft: minutes => `Noch ${plural(minutes, { one: '# Minute', other: '# Minuten' })} zum Bezahlen.`,
   otherSeats: (wanted, got) =>
     `${list(wanted)} waren gerade vergeben. Stattdessen haben wir die besten freien Plätze reserviert: ${list(got)}.`,

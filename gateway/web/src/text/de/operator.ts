@@ -102,7 +102,7 @@ export const operator: typeof en = {
   open: 'Öffnen',
   show: 'Vorstellung',
   starts: 'Beginn',
-  owner: 'Gehört',
+  owner: 'Zuständig',
   home: 'Heimat',
   noShows: 'Keine Vorstellungen ab diesem Tag.',
   earlier: 'Frühere Vorstellungen',
