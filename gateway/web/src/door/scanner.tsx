@@ -102,6 +102,8 @@ export function Scanner({ showId, shows }: { showId: string; shows: Show[] }) {
     setVerdict(undefined);
     // `known` contains the change. The server's list may contain it only later.
     list.update(() => known);
+    // After a start without a network, there is only the stored list.
+    kept.update(() => known);
   };
   const onSearch = (reference: string) => {
     // The verdict belongs to the previous visitor.
