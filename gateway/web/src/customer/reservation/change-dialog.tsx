@@ -27,9 +27,6 @@ interface Props {
 }
 
 export function ChangeDialog({ reservation, onDone, onClose }: Props) {
-  // The browser does not return the focus from a dialog that is removed while it is open.
-  const [opener] = useState(document.activeElement as HTMLElement | null);
-  useEffect(() => () => opener?.focus(), []);
   // The map reads its colours from the styles when it is created.
   const [hasStyles, setHasStyles] = useState<boolean>();
   const { data, problem } = useLoad(async () => {
