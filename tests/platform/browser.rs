@@ -16,7 +16,6 @@ pub async fn walk(world: Arc<World>) {
         step("skipped: CHROMIUM is not set");
         return;
     }
-    crate::world::wait_for_all_regions(&world).await;
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let tests = tokio::process::Command::new(root.join("scripts/test-pages"))
         .env("MARQUEE_RUN", world.data.join("run.json"))

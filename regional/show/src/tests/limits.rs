@@ -109,7 +109,8 @@ fn no_command_sequence_extends_a_hold() {
         let seats = if turn % 2 == 0 { ["A4"] } else { ["A3"] };
         stage.change(id, &seats).unwrap();
         let payment = stage.start_payment(id, Method::Card).unwrap();
-        stage.settle(payment, Outcome::Failed { reason: "card_declined".into(), declined: true });
+        // Five declines would end the attempts, so the later payments fail for another reason.
+        stage.settle(payment, Outcome::Failed { reason: "failed".into(), declined: turn < 4 });
         assert_eq!(stage.reservation(id).expires_at, deadline);
     }
     stage.pass(99);
