@@ -83,7 +83,7 @@ impl Metrics {
         registry.register(Box::new(takings.clone()))?;
         let pending = Opts::new(
             "marquee_saga_pending",
-            "Payments and refunds that have waited for the provider for more than ten seconds.",
+            "Payments and refunds that have waited for the provider, not the customer, for more than ten seconds.",
         );
         let pending = IntGaugeVec::new(pending, &["kind"])?;
         registry.register(Box::new(pending.clone()))?;

@@ -10,7 +10,7 @@ use show::WithId;
 use show::refund_steps::Refunded;
 use tokio_util::sync::CancellationToken;
 
-use super::{ProviderComparison, saga};
+use super::{ProviderComparison, Reconciler, saga};
 use crate::testing::box_office::{BoxOffice, Caller};
 use crate::testing::provider::WAITING;
 use crate::testing::{Answer, WEBHOOK_SECRET};
@@ -63,6 +63,18 @@ async fn a_payment_that_waits_for_the_bank_ends_at_its_deadline() {
         handle.read(|show| show.next_deadline()).is_some(),
         "the seats become free at the end of the hold"
     );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_payment_that_waits_for_the_bank_is_stuck_only_while_the_provider_does_not_respond() {
+    let office = BoxOffice::open().await;
+    let customer = office.sign_in("customer");
+    let held = customer.reserve("1", &["A1"]).await;
+    let id: PaymentId = customer.pay("2", held.id(), WAITING).await.id().parse().unwrap();
+    let reconciler = Reconciler::new(office.region.app.clone());
+    assert_eq!(reconciler.settle(id).await, None);
+    office.provider.lose_responses(true);
+    assert_eq!(reconciler.settle(id).await, Some(id));
 }
 
 #[tokio::test(flavor = "multi_thread")]

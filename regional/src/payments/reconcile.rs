@@ -9,7 +9,7 @@ use common::{PaymentId, RefundId, ShowId};
 use engine::leaders::{CommandResult, LeaderError};
 use futures::StreamExt;
 use jiff::{SignedDuration, Timestamp};
-use show::steps::{Waiting, waiting};
+use show::steps::{Waiting, payment_deadline, waiting};
 use show::{Command, CommandRequest, Event, WithId};
 use tokio_util::sync::CancellationToken;
 
@@ -72,7 +72,7 @@ pub struct Reconciler {
     app: App,
     shows: Pacing<ShowId>,
     refunds: Pacing<RefundId>,
-    /// The numbers of open payments and refunds of each show that needs attention.
+    /// The numbers of stuck payments and open refunds of each show that needs attention.
     open: HashMap<ShowId, (usize, usize)>,
 }
 
@@ -115,12 +115,6 @@ impl Reconciler {
         let found: Vec<OpenWork> = futures::stream::iter(looks).buffer_unordered(8).collect().await;
         due.into_iter().for_each(|show| self.shows.looked(show, now));
 
-        let listed: HashSet<ShowId> = listed.into_iter().map(|(show, _)| show).collect();
-        self.open.retain(|show, _| listed.contains(show));
-        self.open.extend(found.iter().map(|found| (found.show, (found.payments.len(), found.refunds.len()))));
-        let pending = self.open.values().fold((0, 0), |sum, open| (sum.0 + open.0, sum.1 + open.1));
-        self.app.metrics.pending(pending.0, pending.1);
-
         let payments: Vec<PaymentId> = found.iter().flat_map(|found| &found.payments).copied().collect();
         let refunds = found.iter().flat_map(|found| &found.refunds);
         let refunds = refunds.filter(|(id, since)| self.refunds.is_due(id, open_for(*since), now));
@@ -128,7 +122,19 @@ impl Reconciler {
         refunds.iter().for_each(|id| self.refunds.looked(*id, now));
         self.shows.forget_closed(now);
         self.refunds.forget_closed(now);
-        futures::stream::iter(payments).for_each_concurrent(8, |id| self.settle(id)).await;
+        let settling: Vec<_> = payments.into_iter().map(|id| self.settle(id)).collect();
+        let stuck: Vec<Option<PaymentId>> =
+            futures::stream::iter(settling).buffer_unordered(8).collect().await;
+
+        let listed: HashSet<ShowId> = listed.into_iter().map(|(show, _)| show).collect();
+        self.open.retain(|show, _| listed.contains(show));
+        self.open.extend(found.iter().map(|found| (found.show, (0, found.refunds.len()))));
+        for payment in stuck.into_iter().flatten() {
+            self.open.entry(payment.show()).or_default().0 += 1;
+        }
+        let pending = self.open.values().fold((0, 0), |sum, open| (sum.0 + open.0, sum.1 + open.1));
+        self.app.metrics.pending(pending.0, pending.1);
+
         futures::stream::iter(refunds).for_each_concurrent(8, |id| self.execute_refund(id)).await;
         let called_off: Vec<ShowId> =
             found.iter().filter(|found| found.is_called_off).map(|found| found.show).collect();
@@ -155,17 +161,24 @@ impl Reconciler {
         })
     }
 
-    async fn settle(&self, id: PaymentId) {
-        let settled = async {
+    /// Returns the payment if it is stuck: its state at the provider is unknown, or it stays open after its deadline. A
+    /// payment that waits for the customer is not stuck.
+    pub(super) async fn settle(&self, id: PaymentId) -> Option<PaymentId> {
+        let is_overdue = async {
             let handle = self.app.engine.leaders.get(id.show()).await?;
-            match handle.read(|show| show.payments.get(&id).map(WithId::to_owned)) {
-                Some(payment) if payment.is_open() => {
-                    saga::settle(&self.app, &handle, &payment, Timestamp::now()).await.map(drop)
-                }
-                _ => Ok(()),
-            }
+            let payment = handle.read(|show| show.payments.get(&id).map(WithId::to_owned));
+            let Some(payment) = payment.filter(|payment| payment.is_open()) else { return Ok(false) };
+            let now = Timestamp::now();
+            let handle = saga::settle(&self.app, &handle, &payment, now).await?.handle;
+            Ok(handle.read(|show| {
+                let payment = show.payments.get(&id);
+                payment.is_some_and(|payment| payment.is_open() && payment_deadline(show, &payment) <= now)
+            }))
         };
-        report(&id, settled.await);
+        let is_overdue: Result<bool, saga::SettlementError> = is_overdue.await;
+        let is_stuck = !matches!(is_overdue, Ok(false));
+        report(&id, is_overdue.map(drop));
+        is_stuck.then_some(id)
     }
 
     async fn execute_refund(&self, id: RefundId) {
