@@ -157,15 +157,16 @@ impl Takeover {
         let begun: Vec<ShowId> =
             shows.into_iter().filter(|show| has_entry(show) && is_shared(show)).collect();
         let ends = deps.journal.ends(&begun).await?.into_iter().filter(|end| end.seq > end.committed);
-        let open: HashMap<ShowId, u64> = ends.map(|end| (end.show, end.seq)).collect();
+        let open: HashMap<ShowId, _> = ends.map(|end| (end.show, end)).collect();
         let now = Timestamp::now();
         let mut found = Vec::new();
         for (show, epoch) in &new {
             let (show, epoch) = (*show, *epoch);
-            let open_since = open.get(&show).and_then(|seq| match before.get(&show) {
-                None => Some((*seq, Instant::now())),
-                Some(known) if known.0 == *seq => Some(*known),
-                // A leader has written further entries.
+            let open_since = open.get(&show).and_then(|end| match before.get(&show) {
+                None => Some((end.seq, Instant::now())),
+                // Further entries prove nothing, because each failed attempt may write one.
+                Some(known) if known.0 > end.committed => Some(*known),
+                // A leader has committed the entry.
                 Some(_) => None,
             });
             if let Some(open) = open_since.filter(|(_, since)| since.elapsed() < COMMITTED_WITHIN) {
