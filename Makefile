@@ -48,7 +48,7 @@ bench: setup ## Run all benchmarks on a new platform; figures and plots are writ
 	target/release/bench all $(ARGS)
 
 figures: setup ## Measure failover, moves, latency and catch-up with 80 ms between regions, as root; ROUNDS=5, ARGS='--only moves'
-	@CHAOS_PROFILE=release scripts/chaos --figures $(or $(ROUNDS),5) --out target/figures $(ARGS)
+	@scripts/chaos --figures $(or $(ROUNDS),5) --out target/figures $(ARGS)
 
 model: setup ## Explore the model of the replication protocol in its long form; ARGS selects configurations or rules
 	cargo run --locked -p protocol-model -- $(ARGS)
