@@ -66,6 +66,8 @@ struct SeatReplacement {
     request_body = NewSeatMoves,
     responses(
         (status = 200, description = "The reservation with its new seats", body = ReservationView),
+        (status = 403, description = "`forbidden`: only staff can send `reason` or block seats, and not in their own orders",
+         body = ProblemDetails, content_type = "application/problem+json"),
         (status = 409, description = "`seats-unavailable`, `companion-alone` and `single-seat-gap` with `seats`, `not-on-sale`, `wrong-state`, `reservation-expired`",
          body = ProblemDetails, content_type = "application/problem+json"),
     )
