@@ -79,7 +79,7 @@ pub(super) fn kept_price(show: &Show, own: Option<ReservationId>, seat: u32, cat
 }
 
 /// Replaces seats of a paid reservation by free ones. No money is charged or refunded, so customers can choose only seats
-/// of the same price. Staff can choose any, except for themselves, and can also move a person who has been admitted.
+/// of the same price. In orders other than their own, staff can choose any seat, also after admission.
 pub(super) fn move_seats(
     show: &Show,
     command: &MoveSeats,
