@@ -22,7 +22,7 @@ use super::action;
 use super::saga::{self, Progress, SettlementError};
 use super::view::{PaymentAction, PaymentView, RefundView};
 use super::webhook;
-use super::{HOSTED_PAGE, owed, refund_list};
+use super::{ProviderName, owed, refund_list};
 use crate::app::{App, db_failed};
 use crate::commands::{
     CallerContext, CommandOutcome, DryRun, ErrorResponse, RequestOrigin, mark_replayed, send_command,
@@ -108,7 +108,7 @@ async fn pay(
     Json(body): Json<NewPayment>,
 ) -> Result<Response, ErrorResponse> {
     check(&body)?;
-    let may_redirect = |token: &str| token == HOSTED_PAGE || app.provider.as_stripe().is_some();
+    let may_redirect = |token: &str| app.provider.may_redirect(token);
     if body.return_url.is_none() && body.token.as_deref().is_some_and(may_redirect) {
         return Err(Problem::invalid(
             "return_url",
@@ -116,9 +116,7 @@ async fn pay(
         )
         .into());
     }
-    if let (Some(stripe), Some(url)) = (app.provider.as_stripe(), &body.return_url)
-        && !stripe.may_return_to(url)
-    {
+    if body.return_url.as_deref().is_some_and(|url| !app.provider.may_return_to(url)) {
         return Err(Problem::invalid("return_url", "must have an origin that the operator allows").into());
     }
     load_authorized(&app, &authorized, id).await?;
@@ -242,14 +240,6 @@ struct PaymentOptions {
     provider: ProviderName,
 }
 
-/// The payment provider, which determines the valid tokens.
-#[derive(Serialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-enum ProviderName {
-    Test,
-    Stripe,
-}
-
 /// Read how a reservation can be paid
 #[utoipa::path(
     get, path = "/v1/reservations/{id}/payment-options", tag = "payments", operation_id = "get_payment_options",
@@ -262,7 +252,7 @@ async fn options(
     Path(id): Path<ReservationId>,
 ) -> Result<Response, Problem> {
     let (handle, _) = load_authorized(&app, &authorized, id).await?;
-    let provider = app.provider.as_stripe().map_or(ProviderName::Test, |_| ProviderName::Stripe);
+    let provider = app.provider.name();
     Ok(with_show_headers(&handle, Json(PaymentOptions { provider })))
 }
 

@@ -24,7 +24,9 @@ pub mod view;
 mod webhook;
 
 pub use http::{PERMISSIONS, routes};
-pub use provider::{Changes, ChargeOptions, HOSTED_PAGE, HttpProvider, ListedCharge, Provider, Target};
+pub use provider::{
+    Changes, ChargeOptions, HOSTED_PAGE, HttpProvider, ListedCharge, Provider, ProviderName, Sale, Target,
+};
 pub use provider_comparison::{Differences, ProviderComparison};
 pub use reconcile::{Reconciler, cancel_remaining};
 

@@ -1,7 +1,6 @@
 //! The interface to the payment provider, and the client of the built-in test provider. [`super::stripe`] is the other
 //! implementation of [`Provider`].
 
-use std::any::Any;
 use std::time::Duration;
 
 use common::config::Secret;
@@ -13,7 +12,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use show::refund_steps::Refunded;
 use show::steps::{Charge, ChargeStatus, ProviderError};
-use show::{Owned, Payment};
+use show::{Dispute, Owned, Payment};
 
 /// A charge in the provider's list of changes.
 #[derive(Clone, Debug, Deserialize)]
@@ -46,7 +45,7 @@ pub const HOSTED_PAGE: &str = "hosted_page";
 #[derive(Clone, Copy)]
 pub struct Target<'a> {
     pub id: PaymentId,
-    /// The result of `Stripe::prepare`, once it is committed.
+    /// The result of [`Provider::prepare`], once it is committed.
     pub reference: Option<&'a str>,
 }
 
@@ -79,8 +78,47 @@ pub struct ChargeOptions<'a> {
     pub return_url: Option<&'a str>,
 }
 
+/// The payment provider, which determines the valid tokens.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, utoipa::ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum ProviderName {
+    Test,
+    Stripe,
+}
+
+/// The provided methods describe the test provider.
 #[tonic::async_trait]
-pub trait Provider: Any + Send + Sync {
+pub trait Provider: Send + Sync {
+    fn name(&self) -> ProviderName {
+        ProviderName::Test
+    }
+    /// Whether this region has the keys of an account that receives the cinema's payments.
+    fn has_account(&self, _cinema: CinemaId) -> bool {
+        true
+    }
+    /// Whether a payment with this token needs a `return_url`.
+    fn may_redirect(&self, token: &str) -> bool {
+        token == HOSTED_PAGE
+    }
+    fn may_return_to(&self, _url: &str) -> bool {
+        true
+    }
+    /// Whether one of the provider's accounts has signed a webhook.
+    fn has_signed(&self, _headers: &HeaderMap, _body: &[u8], _now_secs: i64) -> bool {
+        false
+    }
+    /// Creates the payment without moving money, and returns the reference that must be committed before the charge.
+    /// `None`: the payment's id is sufficient.
+    async fn prepare(
+        &self,
+        _sale: &Sale,
+        _options: ChargeOptions<'_>,
+    ) -> Result<Option<String>, ProviderError> {
+        Ok(None)
+    }
+    async fn find_dispute(&self, _payment: Target<'_>) -> Result<Option<Dispute>, ProviderError> {
+        Ok(None)
+    }
     /// Charges an amount under the payment's id. Repeating the call with the same id returns the outcome of the first
     /// call.
     async fn charge(

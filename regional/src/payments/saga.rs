@@ -38,9 +38,6 @@ pub async fn charge(
     payment: &Owned<Payment>,
     return_url: Option<&str>,
 ) -> Result<Progress, SettlementError> {
-    let Some(stripe) = app.provider.as_stripe() else {
-        return run_steps(app, handle, payment, return_url, Steps::charge()).await;
-    };
     let sale = handle.read(|show| Sale {
         payment: payment.id,
         amount: show.plan.money(payment.amount),
@@ -48,8 +45,9 @@ pub async fn charge(
         title: show.plan.facts.title.clone(),
     });
     let options = ChargeOptions { token: payment.token().unwrap_or_default(), return_url };
-    let outcome = match stripe.prepare(&sale, options).await {
-        Ok(reference) => Outcome::Prepared { reference },
+    let outcome = match app.provider.prepare(&sale, options).await {
+        Ok(None) => return run_steps(app, handle, payment, return_url, Steps::charge()).await,
+        Ok(Some(reference)) => Outcome::Prepared { reference },
         Err(error) => {
             tracing::warn!(payment = %payment.id, %error, "cannot prepare a payment");
             let reason = match error {
@@ -198,9 +196,7 @@ pub async fn journal(app: &App, payment: PaymentId, outcome: Outcome) -> Result<
 
 /// Journals the present state of a payment's dispute.
 pub async fn record_dispute(app: &App, payment: Target<'_>) -> Result<(), SettlementError> {
-    if let Some(stripe) = app.provider.as_stripe()
-        && let Some(dispute) = stripe.find_dispute(payment).await?
-    {
+    if let Some(dispute) = app.provider.find_dispute(payment).await? {
         journal(app, payment.id, Outcome::Disputed(dispute)).await?;
     }
     Ok(())

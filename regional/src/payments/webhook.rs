@@ -15,6 +15,7 @@ use http::{HeaderMap, StatusCode};
 use jiff::Timestamp;
 use show::WithId;
 
+use super::ProviderName;
 use super::saga::{self, SettlementError};
 use crate::app::App;
 
@@ -35,11 +36,11 @@ pub async fn receive(
     body: Bytes,
 ) -> Result<impl IntoResponse, Problem> {
     let now = Timestamp::now().as_second();
-    let (is_signed, id_pointer) = match (&*provider, app.provider.as_stripe()) {
-        ("stripe", Some(stripe)) => {
-            (stripe.has_signed(&headers, &body, now), super::stripe::PAYMENT_IN_EVENT)
+    let (is_signed, id_pointer) = match (&*provider, app.provider.name()) {
+        ("stripe", ProviderName::Stripe) => {
+            (app.provider.has_signed(&headers, &body, now), super::stripe::PAYMENT_IN_EVENT)
         }
-        ("test", None) => {
+        ("test", ProviderName::Test) => {
             let secret = SigningSecret::parse(app.config.payments.webhook_secret.reveal());
             (secret.map_err(Problem::internal)?.verify(&headers, &body, now), "/charge/id")
         }

@@ -17,10 +17,7 @@ struct StripeDispute {
 }
 
 impl Stripe {
-    pub(in crate::payments) async fn find_dispute(
-        &self,
-        payment: Target<'_>,
-    ) -> Result<Option<Dispute>, ProviderError> {
+    pub(super) async fn dispute_of(&self, payment: Target<'_>) -> Result<Option<Dispute>, ProviderError> {
         let Some((client, intent)) = self.intent_of(payment).await? else { return Ok(None) };
         let list: List<StripeDispute> =
             client.get("disputes", &[("payment_intent", &intent), ("limit", "100")]).await?;

@@ -14,21 +14,20 @@ mod signature;
 #[cfg(test)]
 mod tests;
 
-use std::any::Any;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use common::{Money, PaymentId, RefundId};
+use common::{CinemaId, Money, PaymentId, RefundId};
 use http::HeaderMap;
 use jiff::Timestamp;
+use show::Dispute;
 use show::refund_steps::Refunded;
 use show::steps::{Charge, ChargeStatus, ProviderError};
 
 use self::client::Client;
 pub use self::config::{Account, StripeConfig};
 use self::objects::{Created, Intent, List, Refund, Session};
-use super::provider::Sale;
-use super::{Changes, ChargeOptions, HOSTED_PAGE, Provider, Target};
+use super::{Changes, ChargeOptions, HOSTED_PAGE, Provider, ProviderName, Sale, Target};
 
 /// The JSON pointer to the payment's id in a webhook.
 pub const PAYMENT_IN_EVENT: &str = "/data/object/metadata/marquee_payment";
@@ -55,13 +54,6 @@ enum Object<'a> {
     Session(&'a str),
 }
 
-impl dyn Provider {
-    /// Stripe, if it is the provider. It needs `Stripe::prepare` before a charge, and has its own webhooks.
-    pub fn as_stripe(&self) -> Option<&Stripe> {
-        (self as &dyn Any).downcast_ref()
-    }
-}
-
 impl Stripe {
     pub fn new(config: &StripeConfig) -> anyhow::Result<Self> {
         let mut clients = BTreeMap::new();
@@ -69,69 +61,6 @@ impl Stripe {
             clients.insert(name.clone(), Client::new(config, account.secret_key.clone())?);
         }
         Ok(Self { config: config.clone(), clients })
-    }
-
-    /// Compares the text, because Stripe and browsers may parse an unusual URL differently.
-    pub(super) fn may_return_to(&self, url: &str) -> bool {
-        let origins = &self.config.return_origins;
-        let mut rests = origins.iter().filter_map(|origin| url.strip_prefix(origin.as_str()));
-        origins.is_empty() || rests.any(|rest| rest.is_empty() || rest.starts_with(['/', '?', '#']))
-    }
-
-    /// Creates the payment at Stripe without moving money, and returns its reference.
-    pub(super) async fn prepare(
-        &self,
-        sale: &Sale,
-        options: ChargeOptions<'_>,
-    ) -> Result<String, ProviderError> {
-        let account = self.config.account_of(sale.cinema);
-        let account = account.ok_or_else(|| ProviderError::Refused("cinema_has_no_account".into()))?;
-        let (id, amount) = (sale.payment.to_string(), amounts::to_stripe(sale.amount)?.to_string());
-        let currency = sale.amount.currency.as_str().to_ascii_lowercase();
-        let mut form = vec![("metadata[marquee_payment]", &*id)];
-        let path = if options.token == HOSTED_PAGE {
-            let return_url = options.return_url.unwrap_or_default();
-            form.extend([
-                ("mode", "payment"),
-                ("line_items[0][quantity]", "1"),
-                ("line_items[0][price_data][unit_amount]", &amount),
-                ("line_items[0][price_data][currency]", &currency),
-                ("line_items[0][price_data][product_data][name]", &sale.title),
-                ("payment_intent_data[metadata][marquee_payment]", &id),
-                // The customer pays the amount that the reservation shows.
-                ("adaptive_pricing[enabled]", "false"),
-                ("success_url", return_url),
-                ("cancel_url", return_url),
-            ]);
-            form.extend(IMMEDIATE_METHODS.iter().map(|method| ("allowed_payment_method_types[]", *method)));
-            "checkout/sessions"
-        } else {
-            form.extend([
-                ("amount", &*amount),
-                ("currency", &currency),
-                ("payment_method", options.token),
-                ("allowed_payment_method_types[]", "card"),
-            ]);
-            "payment_intents"
-        };
-        let mut busy = 0;
-        loop {
-            match self.clients[account].post::<Created>(path, Some(&id), &form).await {
-                Err(ProviderError::Busy(pause)) if busy < BUSY_TRIES => {
-                    busy += 1;
-                    tokio::time::sleep(pause.min(LONGEST_PAUSE)).await;
-                }
-                created => return Ok(format!("{account}/{}", created?.id)),
-            }
-        }
-    }
-
-    /// Whether one of the accounts has signed a webhook. Which one does not matter, because a webhook only causes a query.
-    pub(super) fn has_signed(&self, headers: &HeaderMap, body: &[u8], now_secs: i64) -> bool {
-        let header =
-            headers.get("stripe-signature").and_then(|value| value.to_str().ok()).unwrap_or_default();
-        let mut secrets = self.config.accounts.values().map(|account| account.webhook_secret.reveal());
-        secrets.any(|secret| signature::verify(secret, header, body, now_secs))
     }
 
     /// `None` if the payment has no reference.
@@ -198,6 +127,84 @@ async fn refunds_of(client: &Client, intent: &str) -> Result<Vec<Refund>, Provid
 
 #[tonic::async_trait]
 impl Provider for Stripe {
+    fn name(&self) -> ProviderName {
+        ProviderName::Stripe
+    }
+
+    fn has_account(&self, cinema: CinemaId) -> bool {
+        self.config.account_of(cinema).is_some()
+    }
+
+    fn may_redirect(&self, _: &str) -> bool {
+        true
+    }
+
+    /// Compares the text, because Stripe and browsers may parse an unusual URL differently.
+    fn may_return_to(&self, url: &str) -> bool {
+        let origins = &self.config.return_origins;
+        let mut rests = origins.iter().filter_map(|origin| url.strip_prefix(origin.as_str()));
+        origins.is_empty() || rests.any(|rest| rest.is_empty() || rest.starts_with(['/', '?', '#']))
+    }
+
+    async fn prepare(
+        &self,
+        sale: &Sale,
+        options: ChargeOptions<'_>,
+    ) -> Result<Option<String>, ProviderError> {
+        let account = self.config.account_of(sale.cinema);
+        let account = account.ok_or_else(|| ProviderError::Refused("cinema_has_no_account".into()))?;
+        let (id, amount) = (sale.payment.to_string(), amounts::to_stripe(sale.amount)?.to_string());
+        let currency = sale.amount.currency.as_str().to_ascii_lowercase();
+        let mut form = vec![("metadata[marquee_payment]", &*id)];
+        let path = if options.token == HOSTED_PAGE {
+            let return_url = options.return_url.unwrap_or_default();
+            form.extend([
+                ("mode", "payment"),
+                ("line_items[0][quantity]", "1"),
+                ("line_items[0][price_data][unit_amount]", &amount),
+                ("line_items[0][price_data][currency]", &currency),
+                ("line_items[0][price_data][product_data][name]", &sale.title),
+                ("payment_intent_data[metadata][marquee_payment]", &id),
+                // The customer pays the amount that the reservation shows.
+                ("adaptive_pricing[enabled]", "false"),
+                ("success_url", return_url),
+                ("cancel_url", return_url),
+            ]);
+            form.extend(IMMEDIATE_METHODS.iter().map(|method| ("allowed_payment_method_types[]", *method)));
+            "checkout/sessions"
+        } else {
+            form.extend([
+                ("amount", &*amount),
+                ("currency", &currency),
+                ("payment_method", options.token),
+                ("allowed_payment_method_types[]", "card"),
+            ]);
+            "payment_intents"
+        };
+        let mut busy = 0;
+        loop {
+            match self.clients[account].post::<Created>(path, Some(&id), &form).await {
+                Err(ProviderError::Busy(pause)) if busy < BUSY_TRIES => {
+                    busy += 1;
+                    tokio::time::sleep(pause.min(LONGEST_PAUSE)).await;
+                }
+                created => return Ok(Some(format!("{account}/{}", created?.id))),
+            }
+        }
+    }
+
+    /// The account does not matter, because a webhook only causes a query.
+    fn has_signed(&self, headers: &HeaderMap, body: &[u8], now_secs: i64) -> bool {
+        let header =
+            headers.get("stripe-signature").and_then(|value| value.to_str().ok()).unwrap_or_default();
+        let mut secrets = self.config.accounts.values().map(|account| account.webhook_secret.reveal());
+        secrets.any(|secret| signature::verify(secret, header, body, now_secs))
+    }
+
+    async fn find_dispute(&self, payment: Target<'_>) -> Result<Option<Dispute>, ProviderError> {
+        self.dispute_of(payment).await
+    }
+
     async fn charge(
         &self,
         payment: Target<'_>,
