@@ -23,6 +23,7 @@ pub mod problem;
 pub mod problem_codes;
 pub mod proto;
 pub mod region;
+pub mod rendezvous;
 pub mod seal;
 pub mod telemetry;
 pub mod text;

@@ -13,6 +13,7 @@ use anyhow::Context;
 use arc_swap::ArcSwap;
 use axum::body::Body;
 use common::http::REGION;
+use common::rendezvous::{score, seed};
 use common::timeouts::AdaptiveTimeout;
 use common::{Problem, RegionName, ShowId};
 use http::uri::PathAndQuery;
@@ -243,26 +244,6 @@ impl Directory {
 pub fn unknown_region(field: &str) -> Problem {
     Problem::unprocessable("unknown-region", "there is no region of that name; see /v1/regions")
         .field(field, "is not the name of a region")
-}
-
-/// FNV-1a. The result must be equal in all builds of the gateway, which the hashes of the standard library do not
-/// guarantee.
-fn seed(url: &str) -> u64 {
-    url.bytes()
-        .fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3))
-}
-
-/// The rank of a process for a show; the highest one serves it.
-fn score(show: ShowId, seed: u64) -> u64 {
-    let (high, low) = show.0.as_u64_pair();
-    mix(mix(high ^ seed) ^ low)
-}
-
-/// The finalizer of splitmix64.
-fn mix(x: u64) -> u64 {
-    let x = (x ^ (x >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-    let x = (x ^ (x >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-    x ^ (x >> 31)
 }
 
 async fn probe_region(region: &Region, client: &Client) {

@@ -13,6 +13,7 @@ mod commands;
 pub mod config;
 mod contacts;
 mod document;
+pub mod forward;
 pub mod global_feed;
 pub mod halls;
 pub mod metrics;
@@ -203,7 +204,7 @@ async fn serve(config: Config, needs: [Dependency; 4], stop: CancellationToken) 
         metrics: metrics::Metrics::new(prometheus::default_registry())?,
     });
     let targets = compare::by_registry(region.clone(), engine.session.clone(), view.clone());
-    engine.join(replication, targets);
+    engine.join(replication, targets, Some(Arc::new(app.clone())));
     tokio::spawn(projector(&app).run(stop.clone()));
     tokio::spawn(payments::Reconciler::new(app.clone()).run(stop.clone()));
     tokio::spawn(payments::ProviderComparison::new(app.clone()).run(stop.clone()));

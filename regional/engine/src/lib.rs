@@ -8,6 +8,7 @@
 
 mod clock;
 pub mod compare;
+pub mod forwarding;
 pub mod headers;
 pub mod journal;
 pub mod leaders;
@@ -86,6 +87,7 @@ pub struct Inner {
     pub replicas: ReplicaStore,
     /// Read-only copies of shows that other regions lead.
     pub copies: Copies,
+    pub forwarding: forwarding::Client,
     /// Cancelled when the process shuts down; streams end then.
     pub stop: CancellationToken,
 }
@@ -157,6 +159,7 @@ impl Engine {
             stop: stop.clone(),
         });
         Self(Arc::new(Inner {
+            forwarding: forwarding::Client::new(tls.clone()),
             region,
             regions,
             pool,
@@ -176,8 +179,14 @@ impl Engine {
 
     /// Takes part in replication until the process stops: stores the entries that other regions send to `incoming`,
     /// leads the shows that the registry assigns to this region, and compares journals with the `targets`.
-    pub fn join(&self, incoming: TcpIncoming, targets: Targets) {
-        run::start(self, incoming);
+    /// `handler` executes the calls that other processes forward.
+    pub fn join(
+        &self,
+        incoming: TcpIncoming,
+        targets: Targets,
+        handler: Option<Arc<dyn forwarding::Handler>>,
+    ) {
+        run::start(self, incoming, handler);
         self.leaders.follow_registry(&self.stop);
         run::compare(self, targets);
         tokio::spawn(follow_session(self.clone()));

@@ -8,6 +8,7 @@ use deadpool_postgres::Pool;
 use raft::client::{HeartbeatReport, RegistryClient, RegistryError};
 use tonic::transport::server::TcpIncoming;
 
+use crate::forwarding::Handler;
 use crate::replica_store::{recovery, server};
 use crate::session::Announced;
 use crate::session::guard::{Guard, Lost, StoreMark};
@@ -70,7 +71,7 @@ pub async fn until_lost(registry: &RegistryClient, engine: &Engine) -> Lost {
 }
 
 /// Starts the replication server and the recovery, which run until the process stops.
-pub fn start(engine: &Engine, incoming: TcpIncoming) {
+pub fn start(engine: &Engine, incoming: TcpIncoming, handler: Option<Arc<dyn Handler>>) {
     let (region, view, guard) = (engine.region.clone(), engine.view.clone(), engine.replicas.guard().clone());
     let served = server::Deps {
         region: region.clone(),
@@ -84,7 +85,7 @@ pub fn start(engine: &Engine, incoming: TcpIncoming) {
         stop: engine.stop.clone(),
     };
     tokio::spawn(async move {
-        if let Err(error) = server::serve(incoming, served).await {
+        if let Err(error) = server::serve(incoming, served, handler).await {
             tracing::error!(%error, "the replication server failed");
         }
     });

@@ -15,6 +15,7 @@ pub enum Method {
     Card,
     Online,
     Cash,
+    GiftCard,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]

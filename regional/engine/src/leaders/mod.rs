@@ -134,7 +134,7 @@ pub enum CommandResult {
     Refused { refusal: Refusal, repeated: bool },
 }
 
-#[derive(Clone, Debug, thiserror::Error)]
+#[derive(Clone, Debug, thiserror::Error, serde::Serialize, serde::Deserialize)]
 pub enum LeaderError {
     #[error("{owner} owns the show in epoch {epoch}")]
     NotOwner { owner: RegionName, epoch: u64 },

@@ -23,11 +23,13 @@ use tonic::transport::server::TcpIncoming;
 use tonic::{Code, Request, Response, Status, Streaming};
 
 use super::comparison::Comparison;
+use super::proto::forwarding_server::ForwardingServer;
 use super::proto::replication_server::{Replication, ReplicationServer};
 use super::wire::{
     self, Hello, MESSAGE_BYTES_AIM, MESSAGE_BYTES_MAX, MESSAGE_PARTS_MAX, ReportedPosition, ShowRequest,
 };
 use super::{Answer, MarkedReply, ReplicaStore, Reply, proto};
+use crate::forwarding;
 use crate::journal::Journal;
 use crate::session::Session;
 use crate::session::caught_up::CaughtUp;
@@ -65,7 +67,12 @@ pub struct Deps {
 }
 
 /// Serves until the process stops.
-pub async fn serve(incoming: TcpIncoming, deps: Deps) -> Result<(), tonic::transport::Error> {
+pub async fn serve(
+    incoming: TcpIncoming,
+    deps: Deps,
+    handler: Option<Arc<dyn forwarding::Handler>>,
+) -> Result<(), tonic::transport::Error> {
+    let forwarding = handler.map(|handler| forwarding::Service { tls: deps.tls.clone(), handler });
     let stop = deps.stop.clone();
     let incoming = deps.tls.incoming(incoming);
     let service = Service { deps, logged: Arc::default() };
@@ -79,6 +86,7 @@ pub async fn serve(incoming: TcpIncoming, deps: Deps) -> Result<(), tonic::trans
         .http2_keepalive_timeout(Some(KEEP_ALIVE))
         .max_concurrent_streams(16)
         .add_service(service)
+        .add_optional_service(forwarding.map(ForwardingServer::new))
         .serve_with_incoming_shutdown(incoming, stop.cancelled_owned())
         .await
 }

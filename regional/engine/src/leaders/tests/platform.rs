@@ -113,7 +113,7 @@ impl Platform {
         let targets =
             (1..).zip(ways).map(|(session, (region, url))| Target { region, session, url, is_up: true });
         let targets: Vec<Target> = targets.collect();
-        engine.join(port, Arc::new(move || targets.clone()));
+        engine.join(port, Arc::new(move || targets.clone()), None);
         self.engines.insert(name, engine);
     }
 

@@ -54,7 +54,7 @@ impl Port {
             caught_up: Default::default(),
             stop: stop.clone(),
         };
-        tokio::spawn(server::serve(incoming, deps));
+        tokio::spawn(server::serve(incoming, deps, None));
         Self { url, pool, store, standings, _stop: stop.drop_guard() }
     }
 
