@@ -166,6 +166,14 @@ impl Show {
                 Ok(())
             }
             Event::PaymentCompleted { payment, tickets } => self.paid(*payment, tickets, group.at),
+            Event::PartPaid { payment } => {
+                let reservation = self.captured(*payment, group.at)?;
+                self.counts_down_again(reservation);
+                Ok(())
+            }
+            Event::MoneyReturned(back) => {
+                self.start_refund(back.refund, back.payment, back.amount, "canceled", group.at)
+            }
             Event::PaymentFailed { payment, reason, declined } => {
                 let failed = self.payment(*payment)?;
                 failed.status = PaymentStatus::Failed;
@@ -207,10 +215,11 @@ impl Show {
                 self.start_refund(*refund, *payment, *amount, reason, group.at)?;
                 let payment = self.payment(*payment)?;
                 // Refunding a payment that paid for nothing releases no seats.
-                let whole = payment.refundable() == 0 && !payment.unclaimed;
-                let slot = payment.reservation;
+                let (slot, unclaimed) = (payment.reservation, payment.unclaimed);
+                let whole = !unclaimed
+                    && self.claimed_payments(&self.reservations[slot]).all(|p| p.refundable() == 0);
                 let reservation = &mut self.reservations[slot];
-                if whole && !reservation.seats.is_empty() {
+                if whole && reservation.status == ReservationStatus::Paid {
                     for ticket in &mut reservation.tickets {
                         if ticket.status != TicketStatus::Canceled {
                             ticket.status = TicketStatus::Refunded;
@@ -350,13 +359,18 @@ impl Show {
         }
     }
 
-    fn paid(&mut self, payment: PaymentId, tickets: &[TicketId], at: Timestamp) -> Result<(), String> {
+    /// Returns the payment's reservation.
+    fn captured(&mut self, payment: PaymentId, at: Timestamp) -> Result<Slot, String> {
         let paid = self.payment(payment)?;
         paid.status = PaymentStatus::Completed;
         paid.settled_at = Some(at.into());
         paid.first.get_or_insert(First::Completed);
         paid.write(|details| (details.token, details.failure) = (None, None));
-        let slot = paid.reservation;
+        Ok(paid.reservation)
+    }
+
+    fn paid(&mut self, payment: PaymentId, tickets: &[TicketId], at: Timestamp) -> Result<(), String> {
+        let slot = self.captured(payment, at)?;
         self.issue(slot, tickets);
         let reservation = &mut self.reservations[slot];
         reservation.status = ReservationStatus::Paid;

@@ -39,7 +39,9 @@ impl Show {
                 }
                 self.reservations.slot(&cancellation.reservation)
             }
+            Event::MoneyReturned(back) => self.record_payment_change(back.payment, at),
             Event::PaymentStarted { payment, .. }
+            | Event::PartPaid { payment }
             | Event::PaymentPending { payment, .. }
             | Event::PaymentPrepared { payment, .. }
             | Event::PaymentDisputed { payment, .. }

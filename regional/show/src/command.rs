@@ -150,6 +150,8 @@ pub struct StartPayment {
     pub method: Method,
     /// Not needed for cash or if there is nothing to pay.
     pub token: Option<String>,
+    /// The most that the means of payment can pay, such as the balance of a gift card. It never comes from a client.
+    pub limit: Option<i64>,
     /// Generates the tickets' ids if the payment completes immediately, without a provider: cash, or an
     /// amount of zero.
     pub chance: u32,

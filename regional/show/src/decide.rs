@@ -5,16 +5,17 @@ use std::collections::BTreeSet;
 use common::{PaymentId, RefundId, ReservationId, TicketId, UserId};
 use jiff::{SignedDuration, Timestamp};
 
+use super::balance::{lapse, refund_ids, spread, with_refunds};
 use super::best::{best_seats_except, free_of};
 use super::command::{
     Cancel, ChangeSeats, CheckIn, Command, CommandRequest, Decision, Exit, ManualRefund, NewRefund, Outcome,
     Refusal, Reserve, SeatSelection, StartPayment, UndoScan,
 };
 use super::corrections::{self, kept_price};
-use super::event::{Before, Cancellation, Event, GivenBack, Origin, Rule, ScanPurpose, SeatLine};
+use super::event::{Before, Cancellation, Event, Origin, Rule, ScanPurpose, SeatLine};
 use super::manage;
 use super::moment::Moment;
-use super::money::{paid_by, quote};
+use super::money::quote;
 use super::payment::{DisputeStatus, Method, Payment, PaymentStatus, RefundStatus};
 use super::slab::{Slot, WithId};
 use super::state::{Line, Reservation, ReservationStatus, SeatState, Show, ShowStatus, TicketStatus};
@@ -93,15 +94,15 @@ const GRACE: SignedDuration = SignedDuration::from_secs(60);
 pub fn due(show: &Show, now: Timestamp) -> Vec<Event> {
     let longer = show.led_at.time() + GRACE;
     let ends = |(deadline, slot): &(Moment, Slot)| {
-        let reservation = show.reservations.at(*slot).id;
+        let reservation = show.reservations.at(*slot);
         // A leader ends expired reservations immediately. Those that expired before it began to lead get extra time.
         if *deadline <= show.led_at && now < longer {
-            Event::Extended { reservation, expires_at: longer }
+            vec![Event::Extended { reservation: reservation.id, expires_at: longer }]
         } else {
-            Event::Lapsed { reservation }
+            lapse(show, reservation)
         }
     };
-    show.deadlines.iter().take_while(|(deadline, _)| deadline.time() <= now).map(ends).collect()
+    show.deadlines.iter().take_while(|(deadline, _)| deadline.time() <= now).flat_map(ends).collect()
 }
 
 fn reserve(
@@ -506,7 +507,11 @@ fn start_payment(
         return Err(Refusal::WrongState("there is such a payment already"));
     }
     let reservation = unpaid(show, command.reservation, now)?;
-    let amount = reservation.total_minor();
+    let due = show.due_minor(&reservation);
+    let amount = command.limit.map_or(due, |limit| limit.clamp(0, due));
+    if amount == 0 && due > 0 {
+        return Err(Refusal::WrongState("the means of payment has no balance"));
+    }
     let is_cash = command.method == Method::Cash;
     if is_cash && is_same(by, reservation.customer) {
         return Err(Refusal::OwnOrder);
@@ -523,8 +528,9 @@ fn start_payment(
     };
     // Cash is already in the drawer, and an amount of zero needs no charge: neither involves the provider.
     if is_cash || amount == 0 {
-        let tickets = new_tickets(show, &reservation.seats, command.chance, now);
-        return Ok(vec![started, Event::PaymentCompleted { payment: command.id, tickets }]);
+        let mut events = vec![started];
+        events.extend(capture(show, reservation, command.id, amount, command.chance, now));
+        return Ok(events);
     }
     if show.payments_of(&reservation).filter(|payment| payment.is_declined()).count() >= MAX_DECLINES {
         return Err(Refusal::TooManyDeclines { hold_secs: show.plan.facts.hold_secs });
@@ -532,21 +538,38 @@ fn start_payment(
     Ok(vec![started])
 }
 
+/// The events for a captured payment of a held reservation. If nothing remains due, they issue the tickets.
+fn capture(
+    show: &Show,
+    reservation: WithId<'_, Reservation>,
+    payment: PaymentId,
+    amount: i64,
+    chance: u32,
+    now: Timestamp,
+) -> Vec<Event> {
+    if amount < show.due_minor(&reservation) {
+        return vec![Event::PartPaid { payment }];
+    }
+    // The order may have become cheaper than its partial payments.
+    let excess = (show.paid_minor(&reservation) - reservation.total_minor()).max(0);
+    let refunds = spread(show, &reservation, excess, refund_ids(RefundId::new(show.id(), now, chance)));
+    let tickets = new_tickets(show, &reservation.seats, chance, now);
+    refunds
+        .into_iter()
+        .map(Event::MoneyReturned)
+        .chain([Event::PaymentCompleted { payment, tickets }])
+        .collect()
+}
+
 /// Whether a late payment can restore an expired reservation: the amount matches, all its seats are free, and
 /// the show has not begun.
 fn can_retake(show: &Show, reservation: &Reservation, payment: WithId<'_, Payment>, now: Timestamp) -> bool {
     reservation.status == ReservationStatus::Expired
         && reservation.total_minor() == payment.amount
-        && no_other_payment(show, reservation, payment.id)
+        && no_payment_under_way(show, reservation).is_ok()
         && show.status == ShowStatus::Scheduled
         && now < show.starts_at
         && reservation.given_up.iter().all(|line| show.seats[line.seat as usize].is_free())
-}
-
-/// Whether no other payment has paid for the same reservation, or still may. Unclaimed payments do not count.
-fn no_other_payment(show: &Show, reservation: &Reservation, id: PaymentId) -> bool {
-    let mut others = show.payments_of(reservation).filter(|other| other.id != id);
-    others.all(|p| p.status == PaymentStatus::Failed || p.unclaimed)
 }
 
 fn new_tickets(show: &Show, seats: &[Line], chance: u32, now: Timestamp) -> Vec<TicketId> {
@@ -564,14 +587,14 @@ fn settle_payment(
 ) -> Result<Vec<Event>, Refusal> {
     let payment = show.payments.get(&id).ok_or(Refusal::UnknownPayment)?;
     let reservation = show.reservation_of(&payment);
+    // A payment that succeeds after it was reported as failed counts only if it is exactly what is missing.
+    let is_due =
+        || show.due_minor(&reservation) == payment.amount && no_payment_under_way(show, &reservation).is_ok();
     match (outcome, payment.status) {
         (Outcome::Completed, PaymentStatus::Pending | PaymentStatus::Failed)
-            if reservation.status == ReservationStatus::Reserved
-                && reservation.total_minor() == payment.amount
-                && no_other_payment(show, &reservation, id) =>
+            if reservation.status == ReservationStatus::Reserved && (payment.is_open() || is_due()) =>
         {
-            let tickets = new_tickets(show, &reservation.seats, chance, now);
-            Ok(vec![Event::PaymentCompleted { payment: id, tickets }])
+            Ok(capture(show, reservation, id, payment.amount, chance, now))
         }
         // The payment arrived late, but all its seats are still free, so the customer gets them.
         (Outcome::Completed, PaymentStatus::Failed) if can_retake(show, &reservation, payment, now) => {
@@ -625,24 +648,15 @@ fn cancel(show: &Show, command: &Cancel, by: Option<UserId>, now: Timestamp) -> 
     if !by_staff && lines.iter().any(|line| admitted(line.seat)) {
         return Err(Refusal::WrongState("a ticket of it was used"));
     }
-    let refund = match paid_by(show, &reservation) {
-        Some(payment) if reservation.status == ReservationStatus::Paid => {
-            let quote = quote(show, &reservation, &lines, by_staff, now)?;
-            (quote.refund > 0).then_some(GivenBack {
-                refund: command.refund,
-                payment: payment.id,
-                amount: quote.refund,
-            })
-        }
-        _ => None,
-    };
+    let amount = quote(show, &reservation, &lines, by_staff, now)?.refund;
+    let refunds = spread(show, &reservation, amount, refund_ids(command.refund));
     let kept = reservation.seats.iter().filter(|line| !lines.contains(line));
     let kept: Vec<u32> = kept.map(|line| line.seat).collect();
     no_companion_alone(show, &kept)?;
     let seats = lines.iter().map(|line| line.seat).collect();
     let by_other = by_staff || (by.is_some() && !is_same(by, reservation.customer));
     let was = by_other.then(|| Before { status: reservation.status, seats: numbers(&reservation.seats) });
-    Ok(vec![Event::Canceled(Cancellation { reservation: reservation.id, seats, refund, was })])
+    Ok(with_refunds(Cancellation { reservation: reservation.id, seats, refund: None, was }, refunds))
 }
 
 /// The lines of a reservation with these seat names; without names, all of them.
@@ -691,8 +705,16 @@ fn refund(
     if amount <= 0 || amount > remainder {
         return Err(Refusal::RefundTooLarge { remainder });
     }
+    let reservation = show.reservation_of(&payment);
+    if !payment.unclaimed {
+        // The amount of a pending payment depends on this one.
+        no_payment_under_way(show, &reservation)?;
+    }
+    let is_last = payment.unclaimed
+        || (reservation.has_tickets()
+            && show.claimed_payments(&reservation).all(|p| p.id == payment.id || p.refundable() == 0));
     // After the start, a refund does not release the seats: they could not be sold again, and the books keep them.
-    let release = amount == remainder && now < show.starts_at;
+    let release = is_last && amount == remainder && now < show.starts_at;
     Ok(vec![Event::RefundStarted {
         refund: command.id,
         payment: payment.id,

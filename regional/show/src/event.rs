@@ -172,6 +172,13 @@ written_and_read! {
             payment: PaymentId,
             tickets: Vec<TicketId>,
         },
+        /// The payment was captured, and covers a part of the total. The seats stay held until their deadline.
+        PartPaid {
+            payment: PaymentId,
+        },
+        /// A refund began that changes no seat: a further share of a cancellation's refund, or a partial payment
+        /// that its reservation no longer needs.
+        MoneyReturned(GivenBack),
         /// The provider charged nothing, and will charge nothing under this id.
         PaymentFailed {
             payment: PaymentId,
@@ -325,6 +332,8 @@ impl Event {
             | Self::PaymentDisputed { .. }
             | Self::PaymentPending { .. }
             | Self::PaymentCompleted { .. }
+            | Self::PartPaid { .. }
+            | Self::MoneyReturned(_)
             | Self::PaymentFailed { .. }
             | Self::PaymentUnclaimed { .. }
             | Self::StrayReturned { .. }

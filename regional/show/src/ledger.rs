@@ -42,8 +42,11 @@ struct Booking {
     /// Seats with their prices.
     seats: BTreeMap<u32, i64>,
     ended_with: BTreeMap<u32, i64>,
+    had_tickets: bool,
     over: bool,
-    /// The completed payment for this reservation.
+    /// The captured payments that paid for it or for a part of it.
+    payments: Vec<PaymentId>,
+    /// The payment that issued the tickets.
     paid_by: Option<PaymentId>,
 }
 
@@ -135,6 +138,16 @@ impl Ledger {
             if taken != (charge.money == Money::Taken) || returned != Some((charge.back, charge.owed)) {
                 let why = format!("{id} folds to {status:?} with {returned:?} refunded and owed");
                 self.found.push((Fault::Fold, why));
+            }
+        }
+        for (id, booking) in self.bookings.iter().filter(|(_, booking)| booking.over && !booking.had_tickets)
+        {
+            let kept = self.kept(booking);
+            if kept != 0 {
+                self.found.push((
+                    Fault::Payment,
+                    format!("{id} ended without tickets, but {kept} is not refunded"),
+                ));
             }
         }
         for (seat, state) in (0..).zip(show.seat_states()) {
@@ -285,6 +298,16 @@ impl Ledger {
                 }
             }
             Event::PaymentCompleted { payment, tickets } => self.paid(*payment, tickets),
+            Event::PartPaid { payment } => {
+                if let Some((id, _)) = self.taken(*payment) {
+                    self.live(id, "is paid in part");
+                    self.booking(id).payments.push(*payment);
+                    if self.booking(id).had_tickets {
+                        self.wrong(Fault::Payment, format!("{payment} pays a part of {id}, which is paid"));
+                    }
+                }
+            }
+            Event::MoneyReturned(back) => self.give_back(back.refund, back.payment, back.amount),
             Event::PaymentPrepared { payment, .. } => match self.charges.get_mut(payment) {
                 Some(charge) if charge.money == Money::Open && !charge.is_prepared => {
                     charge.is_prepared = true
@@ -314,9 +337,11 @@ impl Ledger {
                 // Refunding a payment that paid for nothing releases no seats.
                 let whole = charge.filter(|charge| charge.back == charge.amount && !charge.unclaimed);
                 let whole = whole.map(|charge| charge.reservation);
-                if let Some(id) =
-                    whole.filter(|id| self.bookings.get(id).is_some_and(|b| !b.seats.is_empty()))
-                {
+                let is_refunded = |booking: &Booking| {
+                    booking.paid_by.is_some()
+                        && self.charges_of(booking).all(|charge| charge.back == charge.amount)
+                };
+                if let Some(id) = whole.filter(|id| self.bookings.get(id).is_some_and(is_refunded)) {
                     self.end(id, *release);
                     // From now on the payment pays for nothing: if the refund fails, the money is still owed.
                     if let Some(charge) = self.charges.get_mut(payment) {
@@ -373,9 +398,22 @@ impl Ledger {
         }
     }
 
+    fn charges_of<'a>(&'a self, booking: &'a Booking) -> impl Iterator<Item = &'a Charge> {
+        booking.payments.iter().filter_map(|id| self.charges.get(id))
+    }
+
+    /// The money of a reservation that is neither refunded nor owed.
+    fn kept(&self, booking: &Booking) -> i64 {
+        let kept = |charge: &Charge| charge.amount.saturating_sub(charge.back).saturating_sub(charge.owed);
+        self.charges_of(booking).map(kept).fold(0, i64::saturating_add)
+    }
+
     fn paid(&mut self, payment: PaymentId, tickets: &[TicketId]) {
-        let Some((id, amount)) = self.taken(payment) else { return };
+        let Some((id, _)) = self.taken(payment) else { return };
         self.live(id, "is paid");
+        self.booking(id).payments.push(payment);
+        self.booking(id).had_tickets = true;
+        let amount = self.kept(&self.bookings[&id]);
         let booking = self.booking(id);
         let (price, seats) = (
             booking.seats.values().fold(0, |sum: i64, price| sum.saturating_add(*price)),

@@ -7,6 +7,7 @@
 //! ids and random numbers arrive with the command, so that every replica folds the same journal to the same state.
 
 mod apply;
+mod balance;
 mod best;
 mod buyers;
 mod change_times;

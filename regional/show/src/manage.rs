@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use common::RefundId;
 use jiff::Timestamp;
 
+use super::balance::{refund_ids, spread, with_refunds};
 use super::command::{ChangeShow, Refusal};
 use super::corrections::change_terms;
-use super::event::{Cancellation, Event, GivenBack};
-use super::money::paid_by;
+use super::event::{Cancellation, Event};
 use super::slab::WithId;
 use super::state::{Reservation, ReservationStatus, SeatStatus, Show, ShowStatus};
 
@@ -91,18 +91,15 @@ pub(super) fn cancel_rest(
     if show.status != ShowStatus::Canceled {
         return Err(Refusal::WrongState("the show is not canceled"));
     }
-    let left = show.left_to_cancel().take(limit).enumerate();
-    Ok(left
-        .map(|(n, reservation)| {
-            let chance = chance.wrapping_add(u32::try_from(n).unwrap_or(u32::MAX));
-            let id = RefundId::new(show.plan.facts.show, now, chance);
-            let refund = paid_by(show, &reservation)
-                .filter(|payment| payment.remainder() > 0)
-                .map(|payment| GivenBack { refund: id, payment: payment.id, amount: payment.remainder() });
-            let seats = reservation.seats.iter().map(|line| line.seat).collect();
-            Event::Canceled(Cancellation { reservation: reservation.id, seats, refund, was: None })
-        })
-        .collect())
+    let mut ids = refund_ids(RefundId::new(show.id(), now, chance));
+    let mut events = Vec::new();
+    for reservation in show.left_to_cancel().take(limit) {
+        let refunds = spread(show, &reservation, show.paid_minor(&reservation), &mut ids);
+        let seats = reservation.seats.iter().map(|line| line.seat).collect();
+        let cancellation = Cancellation { reservation: reservation.id, seats, refund: None, was: None };
+        events.extend(with_refunds(cancellation, refunds));
+    }
+    Ok(events)
 }
 
 impl Show {

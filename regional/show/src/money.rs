@@ -3,8 +3,7 @@
 use jiff::Timestamp;
 
 use super::command::Refusal;
-use super::payment::{Payment, PaymentStatus};
-use super::slab::WithId;
+use super::payment::PaymentStatus;
 use super::state::{Line, Reservation, Show};
 
 /// The refund at present, and the fee that the cinema keeps; both in minor units.
@@ -24,8 +23,15 @@ pub fn quote(
     now: Timestamp,
 ) -> Result<Quote, Refusal> {
     let price: i64 = lines.iter().map(|line| line.amount).sum();
-    let Some(payment) = paid_by(show, reservation) else { return Ok(Quote { refund: 0, fee: 0 }) };
-    let price = price.min(payment.remainder());
+    let paid = show.paid_minor(reservation);
+    if !reservation.has_tickets() {
+        // Partial payments remain as long as there are seats to pay for.
+        return Ok(Quote { refund: if lines.len() == reservation.seats.len() { paid } else { 0 }, fee: 0 });
+    }
+    if show.claimed_payments(reservation).all(|payment| payment.status == PaymentStatus::Refunded) {
+        return Ok(Quote { refund: 0, fee: 0 });
+    }
+    let price = price.min(paid);
     if by_staff {
         return Ok(Quote { refund: price, fee: 0 });
     }
@@ -34,11 +40,4 @@ pub fn quote(
     let tier = facts.refund_tiers.iter().find(|tier| tier.fits(left)).ok_or(Refusal::RefundWindowClosed)?;
     let fee = price * i64::from(100 - tier.percent.min(100)) / 100;
     Ok(Quote { refund: price - fee, fee })
-}
-
-/// The payment that paid for a reservation, unless it was refunded completely.
-pub fn paid_by<'a>(show: &'a Show, reservation: &Reservation) -> Option<WithId<'a, Payment>> {
-    show.payments_of(reservation)
-        .filter(|payment| !payment.unclaimed)
-        .find(|payment| matches!(payment.status, PaymentStatus::Completed | PaymentStatus::PartiallyRefunded))
 }

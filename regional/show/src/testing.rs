@@ -200,7 +200,7 @@ impl Stage {
     ) -> Result<PaymentId, Refusal> {
         let id = PaymentId::new(self.show.plan.facts.show, self.now, self.chance());
         let (token, chance) = (Some("tok".to_owned()), self.chance());
-        let command = StartPayment { id, reservation, method, token, chance };
+        let command = StartPayment { id, reservation, method, token, limit: None, chance };
         refused(self.execute(Command::StartPayment(command))).map(|()| id)
     }
 

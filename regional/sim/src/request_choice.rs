@@ -106,7 +106,17 @@ impl World {
                 let has_token = method != Method::Cash && !self.chance.chance(20);
                 let token = has_token.then(|| token.to_owned());
                 let id = PaymentId::new(id, at, self.chance32());
-                ("pay", Some(Command::StartPayment(StartPayment { id, reservation, method, token, chance })))
+                (
+                    "pay",
+                    Some(Command::StartPayment(StartPayment {
+                        id,
+                        reservation,
+                        method,
+                        token,
+                        limit: None,
+                        chance,
+                    })),
+                )
             }
             Want::Cancel => {
                 let reservation = *self.chance.one(&known.own)?;

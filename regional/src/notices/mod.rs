@@ -156,8 +156,8 @@ fn to_ticket_holders(
 
 /// Whether the reservation is paid and was already paid at `then`. Customers who paid later knew the new time.
 fn had_tickets(show: &Show, held: &Reservation, then: Timestamp) -> bool {
-    let paid = show.payments_of(held).filter(|payment| !payment.unclaimed).filter_map(|p| p.settled_at);
-    held.status == ReservationStatus::Paid && paid.min().is_some_and(|at| at.time() <= then)
+    let paid = show.claimed_payments(held).filter_map(|p| p.settled_at);
+    held.status == ReservationStatus::Paid && paid.max().is_some_and(|at| at.time() <= then)
 }
 
 /// Builds a notice about the tickets that `meant` selects. `None` if there are none, or if the reservation has

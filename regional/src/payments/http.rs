@@ -76,7 +76,7 @@ struct NewPayment {
 
 /// Pay for a reservation
 ///
-/// Charges the reservation's total. A `completed` payment issues the tickets; a `pending` payment completes
+/// Charges the amount `due`. A `completed` payment that leaves nothing due issues the tickets; a `pending` payment completes
 /// or fails later. A retry with the same key never charges twice.
 ///
 /// If the payment has an `action`, send the customer to its `url`, and refresh the payment when the customer returns.
@@ -131,6 +131,7 @@ async fn pay(
         reservation: id,
         method: body.method,
         token: body.token.clone(),
+        limit: None,
         chance: rand::random(),
     });
     // Cash payments are audited.

@@ -112,7 +112,7 @@ async fn begun(app: &App, show: ShowId, seat: &str) -> (PaymentId, i64) {
     let id = PaymentId::new(show, Timestamp::now(), rand::random());
     let token = Some("tok".to_owned());
     let chance = rand::random();
-    let start = StartPayment { id, reservation, method: Method::Card, token, chance };
+    let start = StartPayment { id, reservation, method: Method::Card, token, limit: None, chance };
     execute(app, show, Command::StartPayment(start)).await;
     let handle = app.engine.leaders.get(show).await.unwrap();
     (id, handle.read(|show| show.payments.get(&id).unwrap().amount))

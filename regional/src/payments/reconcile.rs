@@ -56,10 +56,7 @@ pub async fn cancel_remaining(app: App, show: ShowId) {
             Err(why) => return report(&show, Err(why.into())),
         };
         let CommandResult::Done { group, .. } = answer else { return };
-        let refunds = group.events.iter().filter_map(|event| match event {
-            Event::Canceled(cancellation) => cancellation.refund.as_ref().map(|back| back.refund),
-            _ => None,
-        });
+        let refunds = group.events.iter().filter_map(Event::started_refund).collect::<Vec<_>>();
         futures::stream::iter(refunds)
             .for_each_concurrent(8, async |refund| {
                 report(&refund, saga::execute_refund(&app, &handle, refund, false).await)

@@ -266,6 +266,23 @@ pub async fn execute_refund(
     end_refund(app, refund.id, failed).await
 }
 
+/// Executes the refunds that these committed events started, and returns their ids. The reconciler retries those that
+/// cannot be completed now.
+pub async fn execute_refunds(
+    app: &App,
+    handle: &ShowHandle,
+    events: &[Event],
+    is_repeated: bool,
+) -> Vec<RefundId> {
+    let refunds: Vec<RefundId> = events.iter().filter_map(Event::started_refund).collect();
+    for refund in &refunds {
+        if let Err(stuck) = execute_refund(app, handle, *refund, is_repeated).await {
+            tracing::warn!(%refund, %stuck, "cannot complete a refund now, the reconciler will retry");
+        }
+    }
+    refunds
+}
+
 /// Checks the completed refunds of a payment again, because a bank can return money days later. Returns whether one of
 /// them has failed.
 pub async fn recheck_refunds(

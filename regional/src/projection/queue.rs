@@ -267,6 +267,7 @@ impl Touched {
             Event::PaymentPrepared { payment, .. }
             | Event::PaymentDisputed { payment, .. }
             | Event::PaymentPending { payment }
+            | Event::PartPaid { payment }
             | Event::PaymentCompleted { payment, .. }
             | Event::PaymentFailed { payment, .. }
             | Event::RefundedManually { payment, .. } => mark(&mut self.payments, *payment, false),
@@ -280,6 +281,9 @@ impl Touched {
                     mark(&mut self.payments, back.payment, false);
                     self.refunds.insert(back.refund);
                 }
+            }
+            Event::MoneyReturned(back) => {
+                self.refunds.insert(back.refund);
             }
             Event::RefundCompleted { refund } | Event::RefundFailed { refund, .. } => {
                 self.refunds.insert(*refund);

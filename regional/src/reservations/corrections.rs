@@ -58,7 +58,7 @@ struct SeatReplacement {
 /// Customers, and partners for their own sales, can choose seats of the same price: three times, until an hour before the
 /// start, and not after a ticket was used or while the payment is disputed. The old seats go back on sale.
 ///
-/// Staff can choose seats of any type. Somebody who has been admitted stays admitted.
+/// Staff can choose seats of any type. If the old ticket was scanned, the new one has the status `admitted`.
 #[utoipa::path(
     post, path = "/v1/reservations/{id}/moves", tag = "reservations", operation_id = "move_seats",
     params(("id" = ReservationId, Path),

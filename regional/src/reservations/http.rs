@@ -12,8 +12,8 @@ use http::{HeaderValue, StatusCode, header};
 use jiff::Timestamp;
 use serde::Serialize;
 use show::{
-    Cancel, ChangeSeats, Command, CommandRecord, Contact, ContactDigest, Event, Owned, Reservation, Reserve,
-    Show, WithId, acts_as_staff, quote,
+    Cancel, ChangeSeats, Command, Contact, ContactDigest, Owned, Reservation, Reserve, Show, WithId,
+    acts_as_staff, quote,
 };
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
@@ -252,6 +252,8 @@ struct CanceledView {
     reservation: ReservationView,
     /// The refund. Absent if nothing was paid.
     refund: Option<RefundView>,
+    /// One refund for each payment that gets money back. `refund` is the first of them.
+    refunds: Vec<RefundView>,
     quote: QuoteView,
     dry_run: bool,
 }
@@ -302,7 +304,7 @@ async fn cancel(
         let reservation = app.contacts.decrypt(&authorized, reservation).await;
         return Ok(with_show_headers(
             &handle,
-            Json(CanceledView { reservation, refund: None, quote, dry_run: true }),
+            Json(CanceledView { reservation, refund: None, refunds: Vec::new(), quote, dry_run: true }),
         ));
     }
     let refund = RefundId::new(id.show(), Timestamp::now(), rand::random());
@@ -311,39 +313,29 @@ async fn cancel(
     let operation = format!("POST /v1/reservations/{id}/cancel");
     let request = caller.request(command, key.as_deref(), &operation, &body)?;
     let CommandOutcome { handle, group, repeated } = send_command(&app, id.show(), request).await?;
-    let refund = group.as_deref().and_then(started_refund);
-    if let Some(refund) = refund
-        && let Err(stuck) = saga::execute_refund(&app, &handle, refund, repeated).await
-    {
-        // The refund is committed as started, and the reconciler completes it.
-        tracing::warn!(%refund, %stuck, "cannot complete a refund now, the reconciler will retry");
-    }
+    let events = group.as_deref().map(|group| group.events.as_slice()).unwrap_or_default();
+    let refunds = saga::execute_refunds(&app, &handle, events, repeated).await;
     let kept = quoted.map_or(0, |quoted| quoted.fee.amount);
-    let mut view = canceled(&handle, id, refund, kept)?;
+    let mut view = canceled(&handle, id, &refunds, kept)?;
     view.reservation = app.contacts.decrypt(&authorized, view.reservation).await;
     let response = with_show_headers(&handle, Json(view));
     Ok(if repeated { mark_replayed(response) } else { response })
 }
 
-fn started_refund(group: &CommandRecord) -> Option<RefundId> {
-    group.events.iter().find_map(|event| match event {
-        Event::Canceled(cancellation) => cancellation.refund.as_ref().map(|back| back.refund),
-        _ => None,
-    })
-}
-
 fn canceled(
     handle: &ShowHandle,
     id: ReservationId,
-    refund: Option<RefundId>,
+    refunds: &[RefundId],
     kept: i64,
 ) -> Result<CanceledView, Problem> {
     let view = handle.read(|show| {
         let reservation = ReservationView::of(show, show.reservations.get(&id)?);
-        let refund = refund.and_then(|id| show.refunds.get(&id)).map(|r| RefundView::of(show, r));
-        let back = refund.as_ref().map_or_else(|| show.plan.money(0), |r| r.amount);
+        let refunds: Vec<RefundView> =
+            refunds.iter().filter_map(|id| show.refunds.get(id)).map(|r| RefundView::of(show, r)).collect();
+        let back = show.plan.money(refunds.iter().map(|refund| refund.amount.amount).sum());
+        let refund = refunds.first().cloned();
         let quote = QuoteView { refund: back, fee: show.plan.money(if refund.is_some() { kept } else { 0 }) };
-        Some(CanceledView { reservation, refund, quote, dry_run: false })
+        Some(CanceledView { reservation, refund, refunds, quote, dry_run: false })
     });
     view.ok_or_else(|| Problem::not_found("reservation"))
 }

@@ -23,6 +23,8 @@ pub struct ReservationView {
     pub status: ReservationStatus,
     pub seats: Vec<ReservedSeat>,
     pub total: Money,
+    /// What the customer must still pay to get the tickets. Zero unless the status is `reserved`.
+    pub due: Money,
     pub created_at: Timestamp,
     /// The last change of the reservation, its payments or its tickets. Changes of the show do not count.
     pub updated_at: Timestamp,
@@ -112,6 +114,7 @@ impl ReservationView {
             status: reservation.status,
             seats: lines.iter().map(|line| reserved_seat(show, line)).collect(),
             total: plan.money(reservation.total_minor()),
+            due: plan.money(show.due_minor(&reservation)),
             created_at: reservation.created_at.time(),
             updated_at: reservation.updated_at.time(),
             expires_at: reservation.expires_at.time(),
@@ -178,6 +181,9 @@ pub struct StoredDetails {
     /// The tickets of visitors who left and may enter again.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     o: Vec<TicketId>,
+    /// The amount due of a held reservation, if it is not the total.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    due: Option<i64>,
 }
 
 impl StoredDetails {
@@ -193,6 +199,9 @@ impl StoredDetails {
             p: show.payments_of(&reservation).map(|payment| payment.id).collect(),
             t: reservation.tickets().map(|t| (t.id, name(t.seat), t.status)).collect(),
             w: reservation.waivers.to_vec(),
+            due: Some(show.due_minor(&reservation)).filter(|due| {
+                reservation.status == ReservationStatus::Reserved && *due != reservation.total_minor()
+            }),
             o: reservation.tickets().filter(|t| t.is_outside()).map(|t| t.id).collect(),
         }
     }
@@ -221,12 +230,15 @@ pub struct Stored {
 impl From<Stored> for ReservationView {
     fn from(stored: Stored) -> Self {
         let money = |amount: i64| Money::new(amount, stored.currency);
+        let total: i64 = stored.rest.s.iter().map(|(_, _, _, amount)| amount).sum();
+        let is_held = stored.status == ReservationStatus::Reserved;
         Self {
             id: stored.id,
             reference: stored.reference,
             show_id: stored.id.show(),
             status: stored.status,
-            total: money(stored.rest.s.iter().map(|(_, _, _, amount)| amount).sum()),
+            total: money(total),
+            due: money(if is_held { stored.rest.due.unwrap_or(total) } else { 0 }),
             seats: stored
                 .rest
                 .s

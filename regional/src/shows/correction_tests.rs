@@ -73,7 +73,7 @@ impl House {
         let (handle, _) = leaders.execute(show, reserve_seat(show, "A3", None)).await.unwrap();
         let reservation: ReservationId = handle.read(|show| show.reservations.keys().next().unwrap());
         let id = common::PaymentId::new(show, Timestamp::now(), 7);
-        let pay = StartPayment { id, reservation, method: Method::Cash, token: None, chance: 8 };
+        let pay = StartPayment { id, reservation, method: Method::Cash, token: None, limit: None, chance: 8 };
         let command = Command::StartPayment(pay);
         let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
         leaders.execute(show, request).await.unwrap();

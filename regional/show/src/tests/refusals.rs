@@ -70,7 +70,8 @@ fn story() -> Vec<Refusal> {
     no(ids(stage.reserve(UserId::new(), &["B3"])));
     let unpaid = PaymentId::new(show, stage.now, 9);
     let mut pay = |method| {
-        let command = StartPayment { id: unpaid, reservation: id, method, token: None, chance: 9 };
+        let command =
+            StartPayment { id: unpaid, reservation: id, method, token: None, limit: None, chance: 9 };
         let command = Command::StartPayment(command);
         refused(stage.submit(CommandRequest { command, by: Some(ada), key: None, trace: None, from: None }))
     };

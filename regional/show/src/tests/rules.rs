@@ -722,7 +722,7 @@ fn staff_are_ordinary_customers_in_their_own_orders() {
     let (bob, colleague) = (UserId::new(), UserId::new());
     let held = stage.reserve(bob, &["A3"]).unwrap();
     let (id, chance) = (PaymentId::new(stage.show.id(), stage.now, 1), 1);
-    let cash = StartPayment { id, reservation: held, method: Method::Cash, token: None, chance };
+    let cash = StartPayment { id, reservation: held, method: Method::Cash, token: None, limit: None, chance };
     let cash = Command::StartPayment(cash);
     assert_eq!(submit_as(&mut stage, bob, cash.clone()).unwrap_err(), Refusal::OwnOrder);
     submit_as(&mut stage, colleague, cash).unwrap();
@@ -787,7 +787,7 @@ fn an_order_without_a_price_needs_no_token() {
     let held = stage.reserve(UserId::new(), &["A3"]).unwrap();
     let pay = |stage: &mut Stage, reservation, method| {
         let (id, chance) = (PaymentId::new(stage.show.id(), stage.now, stage.chance()), stage.chance());
-        let command = StartPayment { id, reservation, method, token: None, chance };
+        let command = StartPayment { id, reservation, method, token: None, limit: None, chance };
         refused(stage.execute(Command::StartPayment(command)))
     };
     assert_eq!(pay(&mut stage, held, Method::Online).unwrap_err(), Refusal::NoToken);

@@ -196,6 +196,7 @@ async fn the_journal_decides_between_a_reference_and_a_cancellation() {
             reservation,
             method: Method::Card,
             token: Some(VISA.into()),
+            limit: None,
             chance,
         });
         let request = CommandRequest { command, by: None, key: None, trace: None, from: None };

@@ -75,6 +75,7 @@ impl Stage {
             reservation,
             method: Method::Cash,
             token: None,
+            limit: None,
             chance: rand::random(),
         };
         self.execute(id, Command::StartPayment(pay)).await.unwrap();

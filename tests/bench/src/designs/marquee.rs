@@ -137,6 +137,7 @@ impl Marquee {
             reservation: id,
             method: Method::Cash,
             token: None,
+            limit: None,
             chance: payment,
         });
         for command in [reserve, pay] {

@@ -51,6 +51,7 @@ fn command(show: ShowId, what: &str) -> Command {
             reservation: rest.parse().unwrap(),
             method: Method::Cash,
             token: None,
+            limit: None,
             chance: rand::random(),
         }),
         "cancel" => Command::Cancel(Cancel {

@@ -237,13 +237,46 @@ impl Slow {
         self.payments.iter().map(seen).collect()
     }
 
-    /// The payment that paid for a reservation, and its remainder.
-    fn paid_by(&self, id: ReservationId) -> Option<(PaymentId, i64)> {
+    /// The payments that paid for a reservation, with their remainders. Oldest first.
+    fn paid_by(&self, id: ReservationId) -> Vec<(PaymentId, i64)> {
         let left = |(id, p): (PaymentId, &Paying)| (id, p.amount - self.back(id) - p.owed);
         let paid = |(id, p): &(PaymentId, &Paying)| {
             p.money == Money::Taken && self.status(*id) != PaymentStatus::Refunded
         };
-        self.payments_of(id).into_iter().find(paid).map(left)
+        self.payments_of(id).into_iter().filter(paid).map(left).collect()
+    }
+
+    fn balance(&self, id: ReservationId) -> i64 {
+        self.paid_by(id).iter().map(|(_, left)| left).sum()
+    }
+
+    /// Negative if partial payments exceed the price.
+    fn missing(&self, id: ReservationId) -> i64 {
+        self.bookings[&id].seats.iter().map(|line| line.2).sum::<i64>() - self.balance(id)
+    }
+
+    fn amount_of(&self, start: &StartPayment) -> i64 {
+        self.missing(start.reservation).max(0).min(start.limit.unwrap_or(i64::MAX))
+    }
+
+    /// Refunds an amount to the newest payments of a reservation. Only the ids come from the events.
+    fn refunds_to(&mut self, id: ReservationId, mut amount: i64, events: &[Event]) -> Result<(), String> {
+        for (payment, left) in self.paid_by(id).into_iter().rev() {
+            let share = left.min(amount);
+            if share > 0 {
+                let refund = events.iter().find_map(|event| match event {
+                    Event::Canceled(Cancellation { refund: Some(back), .. }) | Event::MoneyReturned(back)
+                        if back.payment == payment =>
+                    {
+                        Some(back.refund)
+                    }
+                    _ => None,
+                });
+                self.gives_back(refund.ok_or_else(|| format!("no refund of {payment}"))?, payment, share);
+                amount -= share;
+            }
+        }
+        Ok(())
     }
 
     pub fn next_deadline(&self) -> Option<Timestamp> {
@@ -277,7 +310,10 @@ impl Slow {
                 if is_cash && booking.is_some_and(|b| is_own(request, b.customer)) {
                     reasons.refusals.push(Refusal::OwnOrder);
                 }
-                let total = booking.map_or(0, |b| b.seats.iter().map(|line| line.2).sum::<i64>());
+                let total = booking.map_or(0, |_| self.amount_of(start));
+                if booking.is_some() && total == 0 && self.missing(start.reservation) > 0 {
+                    reasons.refusals.push(Refusal::WrongState("the means of payment has no balance"));
+                }
                 if !is_cash && total > 0 && start.token.is_none() {
                     reasons.refusals.push(Refusal::NoToken);
                 }
@@ -308,6 +344,10 @@ impl Slow {
             Command::Refund(refund) => {
                 self.against_refunding(refund, &mut reasons);
                 let paying = self.payments.get(&refund.payment);
+                let claimed = paying.filter(|paying| paying.money == Money::Taken);
+                reasons
+                    .refusals
+                    .extend(claimed.and_then(|p| self.open_payment(p.of)).map(Refusal::PaymentUnderWay));
                 if paying.is_some_and(|paying| is_own(request, self.bookings[&paying.of].customer)) {
                     reasons.refusals.push(Refusal::OwnOrder);
                 }
@@ -853,7 +893,7 @@ impl Slow {
         if !by_staff && booking.tickets.iter().any(used) {
             reasons.refusals.push(Refusal::WrongState("a ticket of it was used"));
         }
-        let paid = booking.status == ReservationStatus::Paid && self.paid_by(cancel.reservation).is_some();
+        let paid = booking.status == ReservationStatus::Paid && !self.paid_by(cancel.reservation).is_empty();
         if paid && !by_staff && self.percent(now).is_none() {
             reasons.refusals.push(Refusal::RefundWindowClosed);
         }
@@ -1052,7 +1092,7 @@ impl Slow {
                 booking.waived.extend(waived);
             }
             Command::StartPayment(start) => {
-                let amount: i64 = self.booking(start.reservation).seats.iter().map(|line| line.2).sum();
+                let amount = self.amount_of(start);
                 let at_once = start.method == Method::Cash || amount == 0;
                 let of = start.reservation;
                 let paying = Paying {
@@ -1080,13 +1120,13 @@ impl Slow {
                 let goes = |line: &&Line| cancel.seats.as_ref().is_none_or(|names| names.contains(&line.0));
                 let lines: Vec<Line> = self.bookings[&id].seats.iter().filter(goes).cloned().collect();
                 let price: i64 = lines.iter().map(|line| line.2).sum();
-                if self.bookings[&id].status == ReservationStatus::Paid
-                    && let Some((payment, left)) = self.paid_by(id)
-                {
-                    let price = price.min(left);
+                if self.bookings[&id].status == ReservationStatus::Paid && !self.paid_by(id).is_empty() {
+                    let price = price.min(self.balance(id));
                     let percent = if is_staff(request, self) { Some(100) } else { self.percent(now) };
                     let kept = price * (100 - percent.ok_or("no tier")?) / 100;
-                    self.gives_back(cancel.refund, payment, price - kept);
+                    self.refunds_to(id, price - kept, events)?;
+                } else if lines.len() == self.bookings[&id].seats.len() {
+                    self.refunds_to(id, self.balance(id), events)?;
                 }
                 self.gives_up(id, &lines, now);
             }
@@ -1098,7 +1138,8 @@ impl Slow {
                 self.gives_back(refund.id, refund.payment, amount);
                 let paying = self.payments.get_mut(&refund.payment).unwrap();
                 paying.owed -= paying.owed.min(amount);
-                if amount == left && claimed && !self.bookings[&of].seats.is_empty() {
+                let is_whole = self.paid_by(of).iter().all(|(id, _)| self.payments[id].amount == 0);
+                if is_whole && claimed && self.bookings[&of].status == ReservationStatus::Paid {
                     let before = now < self.starts_at;
                     let booking = self.booking(of);
                     booking.status = ReservationStatus::Refunded;
@@ -1154,6 +1195,7 @@ impl Slow {
             }
             Command::ExpireDue => {
                 for id in self.overdue(now) {
+                    self.refunds_to(id, self.balance(id), events)?;
                     let booking = self.booking(id);
                     booking.status = ReservationStatus::Expired;
                     let lines = std::mem::take(&mut booking.seats);
@@ -1253,6 +1295,14 @@ impl Slow {
     }
 
     fn paid(&mut self, id: PaymentId, events: &[Event], now: Timestamp) -> Result<(), String> {
+        let paying = self.payments.get_mut(&id).unwrap();
+        paying.money = Money::Taken;
+        paying.settled_at = Some(now);
+        let of = paying.of;
+        if self.missing(of) > 0 {
+            return Ok(());
+        }
+        self.refunds_to(of, -self.missing(of), events)?;
         let issued = events.iter().find_map(|event| match event {
             Event::PaymentCompleted { payment, tickets } if *payment == id => Some(tickets.clone()),
             _ => None,
@@ -1262,10 +1312,6 @@ impl Slow {
         if distinct.len() != issued.len() || issued.iter().any(|id| self.ticket(*id).is_some()) {
             return Err(format!("a ticket's id is used twice: {issued:?}"));
         }
-        let paying = self.payments.get_mut(&id).unwrap();
-        paying.money = Money::Taken;
-        paying.settled_at = Some(now);
-        let of = paying.of;
         let booking = self.booking(of);
         if issued.len() != booking.seats.len() {
             return Err(format!("{} tickets for {} seats", issued.len(), booking.seats.len()));
@@ -1314,14 +1360,15 @@ impl Slow {
             Outcome::Completed => {
                 self.payments.get_mut(&id).unwrap().has_outcome = true;
                 let others = self.payments_of(of);
-                let alone = others
-                    .iter()
-                    .all(|(other, p)| *other == id || matches!(p.money, Money::Failed | Money::Unclaimed));
+                let alone = others.iter().all(|(other, p)| *other == id || p.money != Money::Open);
                 let booking = &self.bookings[&of];
                 let total = |lines: &[Line]| lines.iter().map(|line| line.2).sum::<i64>();
                 let free = |line: &Line| self.seats[&line.0].status == SeatStatus::Free;
                 let to_come = !self.canceled && now < self.starts_at;
-                if alone && booking.status == ReservationStatus::Reserved && total(&booking.seats) == amount {
+                if alone
+                    && booking.status == ReservationStatus::Reserved
+                    && (before == Money::Open || self.missing(of) == amount)
+                {
                     self.paid(id, events, now)?;
                 } else if alone
                     && before == Money::Failed
@@ -1371,19 +1418,8 @@ impl Slow {
 
     fn cancels_the_rest(&mut self, limit: usize, events: &[Event], now: Timestamp) -> Result<(), String> {
         let left: Vec<ReservationId> = self.left().into_iter().take(limit).collect();
-        if left.len() != events.len() {
-            return Err(format!("{events:?} for {left:?}"));
-        }
-        for (id, event) in left.into_iter().zip(events) {
-            let Event::Canceled(cancellation) = event else { return Err(format!("{event:?}")) };
-            let owed = self.paid_by(id).filter(|(_, left)| *left > 0);
-            let given = cancellation.refund.as_ref().map(|back| (back.payment, back.amount));
-            if cancellation.reservation != id || given != owed {
-                return Err(format!("{cancellation:?}, where {owed:?} is owed to {id}"));
-            }
-            if let Some(back) = &cancellation.refund {
-                self.gives_back(back.refund, back.payment, back.amount);
-            }
+        for id in left {
+            self.refunds_to(id, self.balance(id), events)?;
             let lines = self.bookings[&id].seats.clone();
             self.gives_up(id, &lines, now);
         }

@@ -304,8 +304,9 @@ impl Step {
                 by = caller(*which, reservation, stage);
                 let id = PaymentId::new(show, now, chance);
                 let method = if *cash { Method::Cash } else { Method::Card };
+                let limit = (which / 16).is_multiple_of(3).then_some(i64::from(which / 64 % 5) * 400);
                 let token = token.then(|| "tok".to_owned());
-                Command::StartPayment(StartPayment { id, reservation, method, token, chance })
+                Command::StartPayment(StartPayment { id, reservation, method, token, limit, chance })
             }
             Self::Settle { which, outcome } => {
                 by = None;
