@@ -421,6 +421,12 @@ pub const ALL: &[ProblemCode] = &[
         "Pay with another card or method.",
     ),
     ProblemCode::new(
+        "payment-unavailable",
+        &[503],
+        "This method of payment is not available for the cinema at present. No payment was started.",
+        "Pay with another method, such as cash at the counter.",
+    ),
+    ProblemCode::new(
         "payment-under-way",
         &[409],
         "Another payment for this reservation is being processed, and could not be canceled; `payment_id` \

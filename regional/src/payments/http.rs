@@ -82,7 +82,8 @@ struct NewPayment {
 /// If the payment has an `action`, send the customer to its `url`, and refresh the payment when the customer returns.
 ///
 /// A total below the provider's minimum gets 422 `amount-too-small`. After five declined payments, a reservation
-/// accepts only cash, and other payments get 429 `too-many-declines`.
+/// accepts only cash, and other payments get 429 `too-many-declines`. A cinema without an account at the provider
+/// cannot take cards: 503 `payment-unavailable`.
 #[utoipa::path(
     post, path = "/v1/reservations/{id}/payments", tag = "payments", operation_id = "create_payment",
     params(("id" = ReservationId, Path), ("Idempotency-Key" = String, Header, description = "Choose a new key for each payment, and send the same key when you retry")),
@@ -119,7 +120,14 @@ async fn pay(
     if body.return_url.as_deref().is_some_and(|url| !app.provider.may_return_to(url)) {
         return Err(Problem::invalid("return_url", "must have an origin that the operator allows").into());
     }
-    load_authorized(&app, &authorized, id).await?;
+    let (handle, reservation) = load_authorized(&app, &authorized, id).await?;
+    if matches!(body.method, Method::Card | Method::Online)
+        && reservation.total_minor() > 0
+        && !app.provider.has_account(handle.read(|show| show.plan.facts.cinema))
+    {
+        let detail = "this region has no account at the payment provider for the cinema";
+        return Err(Problem::unavailable("payment-unavailable", detail, 60).into());
+    }
     // Cash requires a role; owning the reservation is not enough, because the money goes into the cinema's cash
     // drawer.
     if body.method == Method::Cash && !authorized.by_role() {

@@ -78,7 +78,7 @@ async fn a_payment_that_waits_for_the_bank_is_stuck_only_while_the_provider_does
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_refund_that_takes_days_is_sent_once() {
+async fn a_refund_that_takes_days_is_sent_once_and_is_not_stuck() {
     let office = BoxOffice::open().await;
     let customer = office.sign_in("customer");
     let path = customer.buy(&["A1"]).await;
@@ -94,6 +94,14 @@ async fn a_refund_that_takes_days_is_sent_once() {
     };
     for _ in 0..3 {
         assert!(reconcile().await);
+    }
+    let reconciler = Reconciler::new(app.clone());
+    for (days, is_silent, is_stuck) in
+        [(13, false, false), (15, false, true), (0, true, true), (0, false, false)]
+    {
+        office.provider.lose_responses(is_silent);
+        let now = Timestamp::now() + SignedDuration::from_hours(24 * days);
+        assert_eq!(reconciler.execute_refund(refund, now).await.is_some(), is_stuck, "after {days} days");
     }
     // This provider refunds again when it gets the same refund twice.
     assert_eq!(office.provider.refunds(), 1);

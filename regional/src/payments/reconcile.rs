@@ -2,7 +2,7 @@
 //! crashed or while the provider was unavailable, and it ends expired reservations of shows that no process leads.
 //! Its only input is the read models, and it does the same after a crash as at any other time.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::HashSet;
 use std::time::{Duration, Instant};
 
 use common::{PaymentId, RefundId, ShowId};
@@ -38,6 +38,9 @@ const AT_ONCE: usize = 200;
 /// Younger payments and refunds are still being processed by the request that started them.
 const LATE: SignedDuration = SignedDuration::from_secs(10);
 
+/// Banks need up to ten business days for a refund.
+const LONGEST_REFUND: SignedDuration = SignedDuration::from_hours(14 * 24);
+
 /// The number of reservations of a canceled show that one journal entry cancels.
 const CANCELED_AT_ONCE: usize = 200;
 
@@ -69,14 +72,14 @@ pub struct Reconciler {
     app: App,
     shows: Pacing<ShowId>,
     refunds: Pacing<RefundId>,
-    /// The numbers of stuck payments and open refunds of each show that needs attention.
-    open: HashMap<ShowId, (usize, usize)>,
+    stuck_payments: HashSet<PaymentId>,
+    stuck_refunds: HashSet<RefundId>,
 }
 
 impl Reconciler {
     pub fn new(app: App) -> Self {
         let (shows, refunds) = (Pacing::new(LONGEST_PAUSE), Pacing::new(LONGEST_PAUSE_OF_REFUND));
-        Self { app, shows, refunds, open: HashMap::new() }
+        Self { app, shows, refunds, stuck_payments: HashSet::new(), stuck_refunds: HashSet::new() }
     }
 
     /// Runs until `stop` is cancelled.
@@ -114,7 +117,10 @@ impl Reconciler {
 
         let payments: Vec<PaymentId> = found.iter().flat_map(|found| &found.payments).copied().collect();
         let refunds = found.iter().flat_map(|found| &found.refunds);
-        let refunds = refunds.filter(|(id, since)| self.refunds.is_due(id, open_for(*since), now));
+        // After a pause of ten minutes, a single failed call would have raised the alert.
+        let refunds = refunds.filter(|(id, since)| {
+            self.stuck_refunds.contains(id) || self.refunds.is_due(id, open_for(*since), now)
+        });
         let refunds: Vec<RefundId> = refunds.map(|(id, _)| *id).collect();
         refunds.iter().for_each(|id| self.refunds.looked(*id, now));
         self.shows.forget_closed(now);
@@ -124,15 +130,18 @@ impl Reconciler {
             futures::stream::iter(settling).buffer_unordered(8).collect().await;
 
         let listed: HashSet<ShowId> = listed.into_iter().map(|(show, _)| show).collect();
-        self.open.retain(|show, _| listed.contains(show));
-        self.open.extend(found.iter().map(|found| (found.show, (0, found.refunds.len()))));
-        for payment in stuck.into_iter().flatten() {
-            self.open.entry(payment.show()).or_default().0 += 1;
-        }
-        let pending = self.open.values().fold((0, 0), |sum, open| (sum.0 + open.0, sum.1 + open.1));
-        self.app.metrics.pending(pending.0, pending.1);
+        let looked: HashSet<ShowId> = found.iter().map(|found| found.show).collect();
+        let is_unchanged = |show: ShowId| listed.contains(&show) && !looked.contains(&show);
+        self.stuck_payments.retain(|id| is_unchanged(id.show()));
+        self.stuck_payments.extend(stuck.into_iter().flatten());
 
-        futures::stream::iter(refunds).for_each_concurrent(8, |id| self.execute_refund(id)).await;
+        let executing: Vec<_> = refunds.into_iter().map(|id| self.execute_refund(id, time)).collect();
+        let stuck: Vec<Option<RefundId>> =
+            futures::stream::iter(executing).buffer_unordered(8).collect().await;
+        self.stuck_refunds.retain(|id| is_unchanged(id.show()));
+        self.stuck_refunds.extend(stuck.into_iter().flatten());
+        self.app.metrics.pending(self.stuck_payments.len(), self.stuck_refunds.len());
+
         let called_off: Vec<ShowId> =
             found.iter().filter(|found| found.is_called_off).map(|found| found.show).collect();
         let shows = futures::stream::iter(called_off);
@@ -178,12 +187,20 @@ impl Reconciler {
         is_stuck.then_some(id)
     }
 
-    async fn execute_refund(&self, id: RefundId) {
-        let given = async {
+    /// Returns the refund if it is stuck: its state at the provider is unknown, or it has been pending for too long.
+    pub(super) async fn execute_refund(&self, id: RefundId, now: Timestamp) -> Option<RefundId> {
+        let is_overdue = async {
             let handle = self.app.engine.leaders.get(id.show()).await?;
-            saga::execute_refund(&self.app, &handle, id, true).await
+            saga::execute_refund(&self.app, &handle, id, true).await?;
+            Ok(handle.read(|show| {
+                let refund = show.refunds.get(&id);
+                refund.is_some_and(|refund| refund.is_open() && refund.at.time() + LONGEST_REFUND <= now)
+            }))
         };
-        report(&id, given.await);
+        let is_overdue: Result<bool, saga::SettlementError> = is_overdue.await;
+        let is_stuck = !matches!(is_overdue, Ok(false));
+        report(&id, is_overdue.map(drop));
+        is_stuck.then_some(id)
     }
 }
 

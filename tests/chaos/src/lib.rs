@@ -9,6 +9,7 @@
 //! the launcher binds the lifetime of its processes to that of the run.
 
 mod arguments;
+mod bank;
 mod faults;
 mod figures;
 mod inject;

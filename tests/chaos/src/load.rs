@@ -15,6 +15,7 @@ use serde_json::{Value, json};
 use tokio::time::{Instant, MissedTickBehavior};
 use tokio_util::sync::CancellationToken;
 
+use crate::bank::{self, Bank};
 use crate::record::{Attempt, Kind, Outcome, Record, digest};
 use crate::setup::Setup;
 
@@ -34,6 +35,7 @@ pub struct Load {
     pub stage: Setup,
     pub record: Record,
     http: reqwest::Client,
+    bank: Bank,
     /// The customers' access tokens, by their index.
     tokens: RwLock<Vec<String>>,
     rng: Mutex<StdRng>,
@@ -67,7 +69,7 @@ struct PendingCommand {
     attempted_at: Duration,
 }
 
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+pub fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().expect("no code panics while holding it")
 }
 
@@ -80,6 +82,7 @@ impl Load {
             .build()?;
         Ok(Arc::new(Self {
             tokens: RwLock::new(stage.customers.iter().map(|customer| customer.token.clone()).collect()),
+            bank: Bank::new(http.clone(), stage.provider.clone()),
             stage,
             record: Record::new(),
             http,
@@ -199,7 +202,7 @@ impl Load {
         let key = format!("chaos-{no}");
         let (kind, show, customer, path, body) = match (kind, &reservation) {
             (Kind::Pay, Some(held)) => {
-                let token = if rng.random_range(0..10) == 0 { "tok_late" } else { "tok_ok" };
+                let token = bank::token(&mut rng);
                 let body = json!({"method": "card", "token": token});
                 (kind, held.show, held.customer, format!("/v1/reservations/{}/payments", held.id), body)
             }
@@ -254,7 +257,8 @@ impl Load {
             }
         };
         let start = self.record.now();
-        let outcome = outcome(command.kind, request.send().await).await;
+        let mut action_url = None;
+        let outcome = outcome(command.kind, request.send().await, &mut action_url).await;
         let end = self.record.now();
         let keyed = command.kind != Kind::ReadSeats;
         let attempt = Attempt {
@@ -269,6 +273,15 @@ impl Load {
         };
         self.record.add(attempt);
         command.attempted_at = end;
+        if let Some(url) = action_url {
+            let choice = lock(&self.rng).random_range(0..3);
+            if choice == 0 {
+                // No further command uses the reservation, so that the payment reaches its deadline.
+                self.bank.abandon(url);
+                return;
+            }
+            self.bank.decide(&url, choice == 1).await;
+        }
         self.settle(command, &outcome);
     }
 
@@ -298,6 +311,7 @@ impl Load {
         loop {
             let open = std::mem::take(&mut *lock(&self.unknown));
             if open.is_empty() || Instant::now() >= deadline {
+                self.bank.confirm_abandoned().await;
                 return open.len();
             }
             futures::future::join_all(open.into_iter().map(|command| self.send_request(command, None))).await;
@@ -317,7 +331,11 @@ fn seats(rng: &mut StdRng) -> Value {
     json!({"seats": [seat(first), seat(first + 1)]})
 }
 
-async fn outcome(kind: Kind, answer: Result<reqwest::Response, reqwest::Error>) -> Outcome {
+async fn outcome(
+    kind: Kind,
+    answer: Result<reqwest::Response, reqwest::Error>,
+    action_url: &mut Option<String>,
+) -> Outcome {
     let unknown = |why: &str| Outcome::Unknown { why: why.to_owned() };
     let answer = match answer {
         Ok(answer) => answer,
@@ -328,6 +346,7 @@ async fn outcome(kind: Kind, answer: Result<reqwest::Response, reqwest::Error>) 
     let (status, headers) = (answer.status(), answer.headers().clone());
     let Ok(bytes) = answer.bytes().await else { return unknown("incomplete response") };
     let body: Value = serde_json::from_slice(&bytes).unwrap_or_default();
+    *action_url = body["action"]["url"].as_str().map(str::to_owned);
     let header = |name: &str| headers.get(name).and_then(|value| value.to_str().ok());
     let done = |id: &Value, status: &Value| Outcome::Ok {
         epoch: header("x-show-epoch").and_then(|epoch| epoch.parse().ok()).unwrap_or(0),
@@ -342,6 +361,9 @@ async fn outcome(kind: Kind, answer: Result<reqwest::Response, reqwest::Error>) 
         // Another request with the same key is being processed, so the outcome is not known yet.
         StatusCode::CONFLICT if code == "idempotency-key-in-flight" => unknown(code),
         StatusCode::CONFLICT | StatusCode::NOT_FOUND | StatusCode::UNPROCESSABLE_ENTITY => {
+            Outcome::Refused { code: code.to_owned() }
+        }
+        StatusCode::TOO_MANY_REQUESTS if code == "too-many-declines" => {
             Outcome::Refused { code: code.to_owned() }
         }
         other => unknown(&format!("{} {code}", other.as_u16())),

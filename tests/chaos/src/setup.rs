@@ -78,6 +78,8 @@ pub struct Setup {
     pub shows: Vec<ShowId>,
     pub customers: Vec<Customer>,
     pub operator: Operator,
+    /// The URL of the payment provider.
+    pub provider: String,
 }
 
 impl Setup {
@@ -101,7 +103,7 @@ impl Setup {
             gateways: gateways.clone(),
             token: Arc::new(Mutex::new(token)),
         };
-        Ok(Self { gateways, shows, customers, operator })
+        Ok(Self { gateways, shows, customers, operator, provider: run.provider.url.clone() })
     }
 
     /// The names of the regions that own the shows now, as the region `place` reports them.

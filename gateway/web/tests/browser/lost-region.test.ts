@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { here, list, until } from './api.ts';
 import { giveName, seat, visit, visitAs } from './browser.ts';
 import { newShow } from './fixtures.ts';
-import { canLose, lose } from './platform.ts';
+import { canLose, kill } from './platform.ts';
 
 const regions = await list<{ name: string; display_name: string }>('/v1/regions');
 const lost = regions.find(({ name }) => name !== here);
@@ -15,7 +15,7 @@ async function isUp(): Promise<boolean> {
   return items.every(({ status }) => status === 'up');
 }
 
-test('a region is lost while one customer chooses seats and another is at the bank', { skip }, async () => {
+test('a region is killed while one customer chooses seats and another is at the bank', { skip }, async () => {
   const { name, display_name } = lost!;
   const operator = await visitAs('operator', '/operator');
   const customer = await visit(`/shows/${await newShow({ region: name })}`);
@@ -28,7 +28,7 @@ test('a region is lost while one customer chooses seats and another is at the ba
   await atBank.getByRole('button', { name: /^Pay/ }).click();
   await atBank.getByRole('heading', { name: 'Test bank' }).waitFor();
   await operator.locator(`#${name}`).getByText('Up', { exact: true }).waitFor();
-  const resume = lose(name);
+  const restart = await kill(name);
   try {
     await seat(customer, 'C', 4).click();
     await customer.getByRole('button', { name: 'Continue to payment' }).click();
@@ -44,8 +44,8 @@ test('a region is lost while one customer chooses seats and another is at the ba
     await atBank.getByRole('button', { name: 'Confirm' }).click();
     await atBank.getByRole('img', { name: 'QR code of seat D5' }).waitFor();
   } finally {
-    resume();
     // Also after a failure, because the other tests need all regions.
+    await restart();
     await until(isUp);
   }
 });

@@ -39,21 +39,16 @@ export function mailTo(address: string, subject: string): string | undefined {
   return mails.findLast(mail => mail.includes(`\nTo: ${address}\n`) && mail.includes(`Subject: ${subject}\n`));
 }
 
-/** The processes that sell a region's shows. Empty if the platform is not on this machine. */
-const sellers = (region: string) =>
-  run.processes.filter(({ name, region: its }) => name === 'regional' && its === region);
+/** Whether the region runs on this machine. */
+export const canLose = (region: string) => run.processes.some(part => part.region === region);
 
-export const canLose = (region: string) => sellers(region).length > 0;
+export const stopGateway = (region: string) => kill(region, 'gateway');
 
-/** Suspends a region's processes, so that they are silent as after a power cut. Returns a function that resumes them. */
-export function lose(region: string): () => void {
-  const signal = (name: NodeJS.Signals) => sellers(region).forEach(({ pid }) => process.kill(pid, name));
-  signal('SIGSTOP');
-  return () => signal('SIGCONT');
-}
-
-/** Kills a region's gateway, as `marquee ctl kill` does. Returns a function that starts it again. */
-export async function stopGateway(region: string): Promise<() => Promise<void>> {
+/**
+ * Sends SIGKILL to one service of a region or to all, as `marquee ctl kill` does. Returns a function that starts them
+ * again and waits until they are ready.
+ */
+export async function kill(region: string, service?: string): Promise<() => Promise<void>> {
   const { url, token } = JSON.parse(readFileSync(join(dirname(file), 'control.json'), 'utf8')) as Record<
     string,
     string
@@ -62,7 +57,7 @@ export async function stopGateway(region: string): Promise<() => Promise<void>> 
     const response = await fetch(`${url}/${action}`, {
       method: 'POST',
       headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json' },
-      body: JSON.stringify({ place: region, service: 'gateway' }),
+      body: JSON.stringify({ place: region, service }),
     });
     assert.ok(response.ok, await response.text());
   };

@@ -366,3 +366,26 @@ async fn disputed_money_is_not_returned_twice() {
     shop.assert_totals(1000, 100).await;
     stop.cancel();
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_cinema_without_an_account_starts_no_card_payment_and_takes_cash() {
+    let north = json!({ "secret_key": "sk_test_north", "cinemas": [show::testing::facts().cinema] });
+    let config = json!({ "api_url": "http://127.0.0.1:1", "accounts": { "north": north } });
+    let stripe = Stripe::new(&serde_json::from_value(config).unwrap()).unwrap();
+    let region = TestRegion::start_with(None, Box::new(stripe)).await;
+    let show = show_with(&region.app.engine, |_| {}).await;
+    let office = BoxOffice { region, provider: Default::default(), show };
+    let customer = office.sign_in("customer");
+    let id = customer.reserve("1", &["A1"]).await.id().to_owned();
+    let path = format!("/v1/reservations/{id}/payments");
+    let order = Order { customer, id };
+
+    let card = order.pay(VISA).await;
+    assert_eq!((card.status.as_u16(), card.code()), (503, "payment-unavailable"));
+    assert_eq!(order.customer.get(&path).await.body["items"], json!([]));
+    let employee = office.sign_in("employee");
+    let own_price = employee.send("POST", &path, "2", json!({ "method": "cash", "amount": 1 })).await;
+    assert_eq!(own_price.status, 422);
+    let cash = employee.send("POST", &path, "3", json!({ "method": "cash" })).await;
+    assert_eq!(cash.body["status"], "completed", "{}", cash.body);
+}

@@ -43,6 +43,7 @@ export const booking: typeof en = {
   paymentFailed: 'Die letzte Zahlung wurde nicht abgeschlossen und nichts abgebucht. Bitte versuchen Sie es erneut.',
   paymentProblems: {
     'too-many-declines': 'Zu viele Karten wurden abgelehnt. Bitte buchen Sie später erneut.',
+    'payment-unavailable': 'Dieses Kino nimmt zurzeit keine Karten an. Bitte an der Kasse bezahlen.',
     'amount-too-small': 'Dieser Betrag ist für eine Kartenzahlung zu klein.',
   },
   pendingTitle: 'Ihre Zahlung wird bearbeitet',

@@ -44,6 +44,7 @@ export const booking = {
   paymentFailed: 'The last payment was not completed, and nothing was charged. Please try again.',
   paymentProblems: {
     'too-many-declines': 'Too many cards were declined. Please book again later.',
+    'payment-unavailable': 'This cinema cannot take cards at present. Please pay at the counter.',
     'amount-too-small': 'This amount is too small to pay by card.',
   },
   pendingTitle: 'Your payment is being processed',
