@@ -16,6 +16,9 @@ pub enum Method {
     Online,
     Cash,
     GiftCard,
+    /// The value of tickets that were given back in an exchange. Clients cannot choose it. No money enters or leaves
+    /// the cinema with such a payment or its refunds; the payments of the old tickets count instead.
+    Exchange,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]

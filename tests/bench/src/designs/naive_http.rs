@@ -192,6 +192,7 @@ impl Naive {
             status: ReservationStatus::Reserved,
             seats: names.into_iter().zip(prices).map(reserved).collect(),
             total: money(total),
+            due: money(total),
             created_at: now,
             updated_at: now,
             expires_at,
