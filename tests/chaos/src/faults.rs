@@ -71,7 +71,7 @@ pub struct Planned {
 /// The time without faults at the beginning and at the end of a run.
 const CALM: Duration = Duration::from_secs(8);
 /// The minimum time between the end of a fault and the beginning of the next.
-const BREATH: Duration = Duration::from_secs(5);
+pub const BREATH: Duration = Duration::from_secs(5);
 
 const KINDS: [fn(&mut StdRng) -> Fault; 15] = [
     |rng| Fault::KillPostgres(region(rng)),

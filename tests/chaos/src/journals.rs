@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 use common::{PaymentId, RefundId, ShowId};
+use futures::{StreamExt, TryFutureExt, TryStreamExt, stream};
 use history::{Ballot, Charge, Entry, Journal, ProviderRecords, ProviderRefund, hex};
 use marquee::launcher::Run;
 use regional_tools::verify::Store;
@@ -100,8 +101,10 @@ pub async fn books(run: &Run, journals: &[Journal]) -> anyhow::Result<(ProviderR
             books.charges.push(Charge { id, amount: charge.amount, captured });
         }
     }
-    for (id, payment) in refunds(journals) {
-        let answer = get(format!("/v1/refunds/{id}")).send().await?;
+    let request =
+        |(id, payment)| get(format!("/v1/refunds/{id}")).send().map_ok(move |answer| (id, payment, answer));
+    let mut answers = stream::iter(refunds(journals)).map(request).buffered(32);
+    while let Some((id, payment, answer)) = answers.try_next().await? {
         if !answer.status().is_success() {
             continue;
         }

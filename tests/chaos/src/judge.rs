@@ -11,6 +11,7 @@ use regional_tools::verify::{self, Store};
 use show::{CommandRecord, Event};
 
 use crate::journals;
+use crate::progress::print_progress;
 use crate::record::{Attempt, Kind, Outcome};
 
 /// The result. All seven invariants hold if `wrong` is empty.
@@ -24,9 +25,11 @@ pub struct CheckResult {
 pub async fn judge(run: &Run, stores: &[Store], attempts: &[Attempt]) -> anyhow::Result<CheckResult> {
     let mut journals = Vec::new();
     for store in stores {
+        print_progress(&format!("reading the journals of {}", store.region));
         let read = journals::read(store).await;
         journals.extend(read.with_context(|| format!("cannot read the journals of {}", store.region))?);
     }
+    print_progress("comparing the journals with the responses and the provider's charges");
     let (books, mut wrong) = journals::books(run, &journals).await.context("cannot read the charges")?;
     wrong.iter_mut().for_each(|why| why.insert_str(0, "S5: "));
     let (operations, misplaced) = operations(attempts, &journals);
@@ -37,6 +40,7 @@ pub async fn judge(run: &Run, stores: &[Store], attempts: &[Attempt]) -> anyhow:
         let show = found.show.map_or_else(String::new, |show| format!(" {show}:"));
         format!("{}:{show} {}", found.invariant, found.why)
     }));
+    print_progress("running `marquee verify`");
     let report = verify::verify(stores, |_| {}).await.context("marquee verify failed")?;
     wrong.extend(report.breaches.iter().map(|breach| {
         let invariant = breach.rule.invariant().unwrap_or("--");

@@ -75,13 +75,9 @@ impl Record {
         self.lock().clone()
     }
 
-    /// The number of attempts that ended since `start`, and how many of them succeeded.
-    pub fn since(&self, start: Duration) -> (usize, usize) {
-        let attempts = self.lock();
-        let recent = attempts.iter().rev().take_while(|attempt| attempt.end >= start);
-        recent.fold((0, 0), |(all, ok), attempt| {
-            (all + 1, ok + usize::from(matches!(attempt.outcome, Outcome::Ok { .. })))
-        })
+    /// The attempts that ended since `start`, the latest first.
+    pub fn since(&self, start: Duration) -> Vec<Attempt> {
+        self.lock().iter().rev().take_while(|attempt| attempt.end >= start).cloned().collect()
     }
 
     fn lock(&self) -> MutexGuard<'_, Vec<Attempt>> {

@@ -11,7 +11,7 @@ use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
 use crate::arguments::Arguments;
-use crate::faults::{FILL_DISK, Planned, schedule};
+use crate::faults::{BREATH, FILL_DISK, Planned, schedule};
 use crate::inject::{self, Injector};
 use crate::journals;
 use crate::judge::{CheckResult, judge, rejects_damaged_history};
@@ -35,6 +35,8 @@ const SETTLED_WITHIN: Duration = Duration::from_secs(60);
 /// On a slow machine the random commands are too few to reach every show through every gateway soon. So pairs that have
 /// not responded since the last fault get a command of their own this often.
 const PROBE_EVERY: Duration = Duration::from_secs(4);
+/// For how long after its planned end a run that is late still begins faults.
+const OVERTIME: Duration = Duration::from_secs(60);
 const STATUS_EVERY: Duration = Duration::from_secs(5);
 
 /// Returns whether S1 to S7 held and every show could be sold again.
@@ -151,8 +153,14 @@ async fn on_platform(
 
     let mut happened: Vec<InjectedFault> = Vec::new();
     for (no, next) in planned.iter().enumerate() {
-        let wait = next.at.saturating_sub(load.record.now());
-        tokio::time::sleep(wait).await;
+        // Backups and restarts take longer on a slow machine. Without the pause, a run that is late would take a second
+        // region away while the first is still starting.
+        let at = happened.last().map_or(next.at, |previous| next.at.max(previous.ended + BREATH));
+        if at > arguments.lasting + OVERTIME {
+            print_progress(&format!("the time is over; {} faults are left out", planned.len() - no));
+            break;
+        }
+        tokio::time::sleep(at.saturating_sub(load.record.now())).await;
         print_progress(&format!(
             "{:4.0} s  {} ({} of {})",
             load.record.now().as_secs_f64(),
@@ -252,7 +260,7 @@ async fn one(injector: &mut Injector, load: &Load, planned: &Planned) -> Injecte
     }
     let happened =
         InjectedFault { planned: *planned, name: planned.fault.to_string(), begun, ended, shows, notes };
-    let first = impact(&happened, Duration::MAX, &load.record.all()).first;
+    let first = impact(&happened, Duration::MAX, &load.record.since(begun)).first;
     let first = first.map_or_else(|| "none yet".to_owned(), |first| format!("{:.1} s", first.as_secs_f64()));
     print_progress(&format!(
         "        ended after {:.1} s; first success of the {} affected shows: {first}",
@@ -271,7 +279,7 @@ async fn all_serve(load: &Arc<Load>) -> Option<Duration> {
         let wanted = load.stage.shows.len() * load.stage.gateways.len();
         let served: std::collections::BTreeSet<_> = load
             .record
-            .all()
+            .since(began)
             .into_iter()
             .filter(|a| {
                 a.start >= began && a.kind != Kind::ReadSeats && !matches!(a.outcome, Outcome::Unknown { .. })
@@ -305,12 +313,13 @@ async fn report_progress(load: Arc<Load>, stop: CancellationToken) {
             () = tokio::time::sleep(STATUS_EVERY) => {}
         }
         let now = load.record.now();
-        let (all, ok) = load.record.since(now.saturating_sub(STATUS_EVERY));
+        let recent = load.record.since(now.saturating_sub(STATUS_EVERY));
+        let ok = recent.iter().filter(|attempt| matches!(attempt.outcome, Outcome::Ok { .. })).count();
         let secs = STATUS_EVERY.as_secs_f64();
         print_progress(&format!(
             "{:4.0} s  {:4.0} commands a second, {:4.0} ok, {} open, {} unknown",
             now.as_secs_f64(),
-            all as f64 / secs,
+            recent.len() as f64 / secs,
             ok as f64 / secs,
             load.waiting().0,
             load.waiting().1
