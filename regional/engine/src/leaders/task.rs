@@ -6,11 +6,13 @@
 //! command that may have taken effect.
 
 use std::collections::VecDeque;
+use std::panic::AssertUnwindSafe;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, RwLock};
 use std::time::Duration;
 
 use common::ShowId;
+use futures::FutureExt;
 use jiff::{Timestamp, Unit};
 use show::{CommandRecord, Decision, Event, Show, decide, due};
 use tokio::sync::{mpsc, oneshot};
@@ -40,6 +42,7 @@ const MAX_IN_FLIGHT: usize = 128;
 const IDLE_TIMEOUT: Duration = Duration::from_secs(600);
 
 const IDLE_FOR_LONG: &str = "idle";
+const PANICKED: &str = "panicked";
 
 /// How long a show stays in memory that is led only so that other regions can catch up.
 const CATCH_UP_IDLE: Duration = Duration::from_secs(3);
@@ -101,9 +104,10 @@ impl PendingAnswer {
 
 impl Task {
     pub async fn run(mut self) {
-        let why = self.serve().await;
+        // Without the steps below, a defect in one rule would leave the show without a leader until the process restarts.
+        let why = AssertUnwindSafe(self.serve()).catch_unwind().await.unwrap_or(PANICKED);
         tracing::debug!(show = %self.show, why, "stopped leading");
-        if why != IDLE_FOR_LONG {
+        if why != IDLE_FOR_LONG && why != PANICKED {
             // The last entry has this leadership's ballot, because every leadership begins with an entry.
             let ballot = self.leadership.term().ballot;
             let committed = self.committed.read().expect("no code panics while holding it");

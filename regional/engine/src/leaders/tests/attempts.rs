@@ -94,3 +94,18 @@ async fn impatient_callers_do_not_keep_a_show_without_a_leader() {
     let entries = entries(&engine, id).await;
     assert!(entries <= 5, "{entries} entries: attempts competed");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_show_whose_task_panics_is_led_again() {
+    let (_server, engine, id) = unled().await;
+    let state = engine.leaders.get(id).await.unwrap().committed;
+    let poison = std::thread::spawn(move || {
+        let _lock = state.write().unwrap();
+        panic!("poisons the lock, so that the show's task panics at its next commit");
+    });
+    poison.join().unwrap_err();
+    let interrupted = engine.leaders.execute(id, reserve_seat(id, "A1", None)).await;
+    assert!(matches!(interrupted, Err(LeaderError::OutcomeUnknown)));
+    let (_, next) = engine.leaders.execute(id, reserve_seat(id, "A2", None)).await.unwrap();
+    assert!(matches!(next, CommandResult::Done { .. }), "{next:?}");
+}
