@@ -105,6 +105,11 @@ async fn within(
         }
     };
     print_progress(&format!("the platform was ready after {:.0} s", started.elapsed().as_secs_f64()));
+    if arguments.wanted
+        && let Err(error) = raise_priority()
+    {
+        print_progress(&format!("the load may miss its rate, because it has no priority: {error}"));
+    }
     let done = tokio::select! {
         done = on_platform(&platform, arguments, planned, &places) => done,
         () = stop.cancelled() => Err(anyhow::anyhow!("interrupted")),
@@ -113,6 +118,21 @@ async fn within(
     platform.stop().await;
     clean_up(places.apart, &data);
     done
+}
+
+/// Lets the threads of the network and the load run before the platform's processes. On two cores they otherwise wait
+/// twelve times as long as they run, which delays packets and halves the rate.
+fn raise_priority() -> anyhow::Result<()> {
+    for thread in std::fs::read_dir("/proc/self/task")? {
+        let thread = thread?;
+        let name = std::fs::read_to_string(thread.path().join("comm")).unwrap_or_default();
+        // The other threads start processes, which would inherit the priority.
+        if name.starts_with("wan") || name.starts_with("tokio") {
+            let id = rustix::process::Pid::from_raw(thread.file_name().to_string_lossy().parse()?);
+            rustix::process::setpriority_process(id, -10)?;
+        }
+    }
+    Ok(())
 }
 
 fn clean_up(apart: Separation, data: &Path) {
