@@ -151,6 +151,7 @@ pub fn reserve_seat(show: ShowId, seat: &str, key: Option<[u8; 16]>) -> CommandR
         selection: SeatSelection::Seats(vec![(seat.to_owned(), None)]),
         origin: None,
         by_staff: false,
+        items: Vec::new(),
     });
     CommandRequest {
         command,

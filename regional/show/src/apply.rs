@@ -15,12 +15,14 @@ use super::index::{Index, hash};
 use super::keys::{Keys, UsedKey};
 use super::payment::{First, Payment, PaymentStatus, Refund, RefundStatus};
 use super::plan::Plan;
+use super::receipts::Series;
 use super::seat_holds::SeatHolds;
 use super::slab::{Slab, Slot, push};
 use super::state::{
     Admission, Line, Reservation, ReservationStatus, Seat, Show, ShowStatus, Ticket, TicketStatus, Waiver,
     ticket_at,
 };
+use super::terms::SalesChannel;
 
 impl Show {
     /// Folds one journal entry. `None` is the state before the show's creation.
@@ -59,9 +61,15 @@ impl Show {
 
     /// Folds the group with this index within entry `seq`.
     pub fn apply_group(&mut self, seq: u64, index: usize, group: &CommandRecord) -> Result<(), String> {
+        let mut sold = Vec::new();
         for event in &group.events {
             self.event(event, group).map_err(|why| format!("entry {seq}: {why}"))?;
-            self.record_change(event, group.at.into());
+            let changed = self.record_change(event, group.at.into());
+            sold.extend(changed.filter(|slot| self.reservations[*slot].has_tickets()));
+        }
+        // After all events, so that one command results in one receipt for each reservation.
+        for slot in sold {
+            self.issue_receipt(slot, group.at.into());
         }
         let index = u32::try_from(index).map_err(|_| "an entry has too many groups")?;
         if let Some(key) = group.key {
@@ -74,14 +82,17 @@ impl Show {
         Ok(())
     }
 
-    fn new(facts: Created, at: Timestamp) -> Self {
+    fn new(mut facts: Created, at: Timestamp) -> Self {
         let show = facts.show;
+        let terms = facts.terms.take().map(Arc::from);
         let plan = Arc::new(Plan::new(facts));
         Self {
             seats: vec![Seat::FREE; plan.seats() as usize].into(),
             starts_at: plan.facts.starts_at,
             on_sale_at: plan.facts.on_sale_at,
             plan,
+            terms,
+            series: Series::default(),
             status: ShowStatus::Scheduled,
             seq: 0,
             last_at: at,
@@ -114,7 +125,8 @@ impl Show {
                     return Err(format!("{reservation} is made twice"));
                 }
                 let lines = self.lines(seats)?;
-                let begun = Reservation::begun(event, group, lines).ok_or("no reservation")?;
+                let mut begun = Reservation::begun(event, group, lines).ok_or("no reservation")?;
+                begun.order = self.new_order(SalesChannel::of(begun.customer, begun.origin()));
                 let slot = self.reservations.insert(begun);
                 self.buyers.add(&self.reservations, slot);
                 self.deadlines.insert(((*expires_at).into(), slot));
@@ -268,6 +280,18 @@ impl Show {
             }
             Event::PricesChanged { prices, .. } => {
                 self.facts().prices.clone_from(prices);
+                Ok(())
+            }
+            Event::TermsChanged { terms, .. } => {
+                self.terms = terms.clone().map(Arc::from);
+                Ok(())
+            }
+            Event::ItemsChanged { reservation, items } => {
+                self.order_mut(*reservation)?.items.clone_from(items);
+                Ok(())
+            }
+            Event::ItemsHandedOut { reservation } => {
+                self.order_mut(*reservation)?.handed_out_at = Some(group.at);
                 Ok(())
             }
             Event::SeatLimitChanged { limit, .. } => {
@@ -446,6 +470,9 @@ impl Show {
         }
         let slot = self.slot(cancellation.reservation)?;
         let reservation = &mut self.reservations[slot];
+        if let Some(order) = &mut reservation.order {
+            order.cancel(&reservation.seats, &cancellation.seats, cancellation.keeps_fees, self.status);
+        }
         let gone = |line: &Line| cancellation.seats.contains(&line.seat);
         for ticket in &mut reservation.tickets {
             if cancellation.seats.contains(&ticket.seat) && ticket.status != TicketStatus::Refunded {
@@ -595,6 +622,8 @@ impl Reservation {
             details: details.clone(),
             seats: lines,
             given_up: ThinVec::new(),
+            order: None,
+            receipt: None,
             status: ReservationStatus::Reserved,
             created_at: group.at.into(),
             updated_at: group.at.into(),

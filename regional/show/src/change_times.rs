@@ -11,8 +11,8 @@ use super::slab::Slot;
 use super::state::Show;
 
 impl Show {
-    /// Sets `updated_at` of everything that an event has just changed.
-    pub(super) fn record_change(&mut self, event: &Event, at: Moment) {
+    /// Sets `updated_at` of everything that an event has just changed. Returns the changed reservation.
+    pub(super) fn record_change(&mut self, event: &Event, at: Moment) -> Option<Slot> {
         let reservation = match event {
             Event::Led { .. }
             | Event::Created(_)
@@ -23,11 +23,14 @@ impl Show {
             | Event::OnSaleChanged { .. }
             | Event::FactsCorrected(_)
             | Event::PricesChanged { .. }
+            | Event::TermsChanged { .. }
             | Event::SeatLimitChanged { .. }
             | Event::ShowCanceled { .. }
             // A new reservation has the time already.
             | Event::Reserved { .. } => None,
             Event::SeatsChanged { reservation, .. }
+            | Event::ItemsChanged { reservation, .. }
+            | Event::ItemsHandedOut { reservation }
             | Event::Lapsed { reservation }
             | Event::Extended { reservation, .. }
             | Event::SeatsMoved { reservation, .. }
@@ -58,6 +61,7 @@ impl Show {
         if let Some(slot) = reservation {
             self.reservations[slot].updated_at = at;
         }
+        reservation
     }
 
     /// Returns the payment's reservation.

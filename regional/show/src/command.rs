@@ -6,7 +6,7 @@ use jiff::Timestamp;
 use super::contact::Contact;
 use super::event::{CorrectableFacts, Created, Event, Key, Origin, PriceLine};
 use super::payment::Method;
-use crate::SeatType;
+use crate::{OrderedItem, SeatType, Terms};
 
 pub type KeyUse = Key;
 
@@ -25,6 +25,14 @@ pub struct CommandRequest {
 pub enum Command {
     Reserve(Reserve),
     ChangeSeats(ChangeSeats),
+    /// Replaces the food and drink of an unpaid reservation.
+    ChangeItems {
+        reservation: ReservationId,
+        items: Vec<OrderedItem>,
+    },
+    HandOutItems {
+        reservation: ReservationId,
+    },
     StartPayment(StartPayment),
     /// The provider's outcome of a payment. `refund` is used if the reservation can no longer take the money.
     SettlePayment {
@@ -89,6 +97,8 @@ pub struct ChangeShow {
     pub prices: Option<Vec<PriceLine>>,
     /// For reservations from now on. `Some(None)`: no limit.
     pub max_seats_per_customer: Option<Option<u32>>,
+    /// For reservations from now on. `Some(None)`: no terms.
+    pub terms: Option<Option<Box<Terms>>>,
 }
 
 /// Moves a paid customer to other free seats.
@@ -119,6 +129,8 @@ pub struct Reserve {
     /// The sealed name, phone number and metadata.
     pub details: Option<Contact>,
     pub selection: SeatSelection,
+    /// Food and drink.
+    pub items: Vec<OrderedItem>,
     /// A digest of the client's address, if that address identifies the client.
     pub origin: Option<Origin>,
     /// The caller has the rights of staff: may exceed the limits for customers and break the rule against single
@@ -260,6 +272,13 @@ pub enum Refusal {
         seat: String,
         category: String,
     },
+    /// The order has more tickets of a category than the terms allow.
+    CategoryLimit {
+        category: String,
+        limit: u32,
+    },
+    /// The terms have no food or drink with this code.
+    UnknownItem(String),
     NoSeats,
     /// Fewer seats are free than [`SeatSelection::Best`] requests.
     NotEnoughSeats {

@@ -57,12 +57,15 @@ pub(super) fn correct_facts(show: &Show, wanted: &CorrectableFacts, now: Timesta
     correction.into_iter().map(|correction| Event::FactsCorrected(Box::new(correction))).collect()
 }
 
-/// The changes of prices and seat limit. The caller has checked that the show can be changed.
+/// The changes of prices, terms and seat limit. The caller has checked that the show can be changed.
 pub(super) fn change_terms(show: &Show, command: &ChangeShow) -> Vec<Event> {
     let facts = &show.plan.facts;
     let mut events = Vec::new();
     if let Some(prices) = command.prices.as_ref().filter(|prices| **prices != facts.prices) {
         events.push(Event::PricesChanged { prices: prices.clone(), was: facts.prices.clone() });
+    }
+    if let Some(terms) = command.terms.as_ref().filter(|terms| terms.as_deref() != show.terms()) {
+        events.push(Event::TermsChanged { terms: terms.clone(), was: show.terms().cloned().map(Box::new) });
     }
     if let Some(limit) = command.max_seats_per_customer.filter(|limit| *limit != facts.max_seats_per_customer)
     {

@@ -16,6 +16,7 @@ use super::event::{Before, Cancellation, Event, Origin, Rule, ScanPurpose, SeatL
 use super::manage;
 use super::moment::Moment;
 use super::money::quote;
+use super::order::{self, order_items, within_category_limits};
 use super::payment::{DisputeStatus, Method, Payment, PaymentStatus, RefundStatus};
 use super::slab::{Slot, WithId};
 use super::state::{Line, Reservation, ReservationStatus, SeatState, Show, ShowStatus, TicketStatus};
@@ -43,6 +44,8 @@ pub fn decide(show: &Show, request: &CommandRequest, now: Timestamp) -> Decision
     let decided = match &request.command {
         Command::Reserve(command) => reserve(show, command, by, now),
         Command::ChangeSeats(command) => change_seats(show, command, by, now),
+        Command::ChangeItems { reservation, items } => order::change_items(show, *reservation, items, now),
+        Command::HandOutItems { reservation } => order::hand_out(show, *reservation, by),
         Command::StartPayment(command) => start_payment(show, command, by, now),
         Command::SettlePayment { payment, outcome, chance, refund } => {
             settle_payment(show, *payment, outcome, *chance, *refund, now)
@@ -126,6 +129,8 @@ fn reserve(
         }
     };
     no_companion_alone(show, &indices(&seats))?;
+    within_category_limits(show.terms(), &seats)?;
+    let items = order_items(show.terms(), command.id, &[], &command.items)?;
     let had = had(show, customer, now);
     let held_since = had.held_since;
     let checks: Checks<'_> = &[
@@ -147,7 +152,7 @@ fn reserve(
         }),
     ];
     let waived = held_to(checks, by_staff)?;
-    Ok(vec![Event::Reserved {
+    let mut events = vec![Event::Reserved {
         reservation: command.id,
         reference: command.reference.clone(),
         customer: command.customer,
@@ -158,7 +163,9 @@ fn reserve(
         held_since,
         origin: command.origin,
         waived,
-    }])
+    }];
+    events.extend(items);
+    Ok(events)
 }
 
 /// The rules that apply to customers, each with its check.
@@ -286,6 +293,7 @@ fn change_seats(
         return Ok(Vec::new());
     }
     no_companion_alone(show, &indices(&seats))?;
+    within_category_limits(reservation.terms(), &seats)?;
     let (customer, origin) = (reservation.customer, reservation.origin());
     // A change to the same number of seats or fewer is allowed even if the buyer is over a limit, because
     // staff waived it or another reservation used it up.
@@ -348,7 +356,7 @@ fn best(
     };
     let line = |seat: u32| {
         let amount = show.plan.price(seat, category)?;
-        Some(SeatLine { seat, category: category.to_owned(), amount })
+        Some(SeatLine { seat, category: category.to_owned(), amount, discount: 0 })
     };
     Ok(seats.into_iter().filter_map(line).collect())
 }
@@ -464,7 +472,7 @@ fn price_seats(
         let Some(amount) = price else {
             return Err(Refusal::UnknownCategory { seat: name.clone(), category: category.to_owned() });
         };
-        lines.push(SeatLine { seat, category: category.to_owned(), amount });
+        lines.push(SeatLine { seat, category: category.to_owned(), amount, discount: 0 });
     }
     if taken.is_empty() { Ok(lines) } else { Err(Refusal::SeatsUnavailable(taken)) }
 }
@@ -488,7 +496,11 @@ fn no_payment_under_way(show: &Show, reservation: &Reservation) -> Result<(), Re
 
 /// The reservation, if it is held, its deadline has not passed and no payment is pending. The leader ends
 /// expired reservations before it decides, but a reservation may also expire within a batch.
-fn unpaid(show: &Show, id: ReservationId, now: Timestamp) -> Result<WithId<'_, Reservation>, Refusal> {
+pub(super) fn unpaid(
+    show: &Show,
+    id: ReservationId,
+    now: Timestamp,
+) -> Result<WithId<'_, Reservation>, Refusal> {
     let reservation = reserved(show, id)?;
     no_payment_under_way(show, &reservation)?;
     if now >= reservation.expires_at.time() { Err(Refusal::ReservationExpired) } else { Ok(reservation) }
@@ -654,9 +666,13 @@ fn cancel(show: &Show, command: &Cancel, by: Option<UserId>, now: Timestamp) -> 
     let kept: Vec<u32> = kept.map(|line| line.seat).collect();
     no_companion_alone(show, &kept)?;
     let seats = lines.iter().map(|line| line.seat).collect();
+    let keeps_fees = !by_staff && reservation.has_tickets() && reservation.order.is_some();
     let by_other = by_staff || (by.is_some() && !is_same(by, reservation.customer));
     let was = by_other.then(|| Before { status: reservation.status, seats: numbers(&reservation.seats) });
-    Ok(with_refunds(Cancellation { reservation: reservation.id, seats, refund: None, was }, refunds))
+    Ok(with_refunds(
+        Cancellation { reservation: reservation.id, seats, refund: None, was, keeps_fees: false },
+        refunds,
+    ))
 }
 
 /// The lines of a reservation with these seat names; without names, all of them.

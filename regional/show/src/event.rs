@@ -17,7 +17,7 @@ use super::contact::Contact;
 use super::payment::Method;
 use super::seating::SeatNumber;
 use super::state::ReservationStatus;
-use crate::SeatType;
+use crate::{OrderedItem, SeatType, Terms};
 
 /// The format that this program writes. Readers reject higher ones.
 pub const FORMAT: i16 = 1;
@@ -241,6 +241,22 @@ written_and_read! {
             #[serde(default, skip_serializing_if = "Vec::is_empty")]
             was: Vec<PriceLine>,
         },
+        /// The terms of later reservations; absent: none.
+        TermsChanged {
+            #[serde(default, skip_serializing_if = "Option::is_none")]
+            terms: Option<Box<Terms>>,
+            #[serde(default, skip_serializing_if = "Option::is_none")]
+            was: Option<Box<Terms>>,
+        },
+        /// All food and drink of an unpaid reservation. The prices are those of the reservation's terms.
+        ItemsChanged {
+            reservation: ReservationId,
+            items: Vec<OrderedItem>,
+        },
+        /// The customer got the food and drink of the reservation.
+        ItemsHandedOut {
+            reservation: ReservationId,
+        },
         /// The limit on the seats of one customer for later reservations; absent: none.
         SeatLimitChanged {
             #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -316,6 +332,8 @@ impl Event {
             | Self::Rescheduled { .. }
             | Self::OnSaleChanged { .. }
             | Self::PricesChanged { .. }
+            | Self::TermsChanged { .. }
+            | Self::ItemsHandedOut { .. }
             | Self::SeatLimitChanged { .. }
             | Self::SeatsMoved { .. }
             | Self::ConfirmationRequested { .. }
@@ -326,6 +344,7 @@ impl Event {
             Self::PaymentStarted { method, .. } => *method == Method::Cash,
             Self::CheckedIn { forced, purpose, .. } => *forced || *purpose == ScanPurpose::Undo,
             Self::Led { .. }
+            | Self::ItemsChanged { .. }
             | Self::Lapsed { .. }
             | Self::Extended { .. }
             | Self::PaymentPrepared { .. }
@@ -378,6 +397,9 @@ pub struct Created {
     /// tier applies.
     pub refund_tiers: Vec<RefundTier>,
     pub hold_secs: u32,
+    /// The fold moves them to [`crate::Show::terms`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub terms: Option<Box<Terms>>,
 }
 
 impl Created {
@@ -453,8 +475,16 @@ pub struct SeatLine {
     pub seat: u32,
     #[serde(rename = "c")]
     pub category: String,
+    /// The price after the discount.
     #[serde(rename = "a")]
     pub amount: i64,
+    /// What a voucher took off the price list's amount.
+    #[serde(rename = "d", default, skip_serializing_if = "is_no_discount")]
+    pub discount: i64,
+}
+
+fn is_no_discount(discount: &i64) -> bool {
+    *discount == 0
 }
 
 /// The corrected fields, and their values before.
@@ -500,6 +530,9 @@ pub struct Cancellation {
     /// The state before, if not the customer but staff or a partner canceled the seats.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub was: Option<Before>,
+    /// The cinema keeps the fees of these seats that are not refundable.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub keeps_fees: bool,
 }
 
 /// A reservation before its cancellation.

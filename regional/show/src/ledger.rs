@@ -186,6 +186,7 @@ impl Ledger {
             | Event::OnSaleChanged { .. }
             | Event::FactsCorrected(_)
             | Event::PricesChanged { .. }
+            | Event::TermsChanged { .. }
             | Event::SeatLimitChanged { .. } => {}
             Event::ConfirmationRequested { reservation, .. } => self.live(*reservation, "is confirmed"),
             Event::SeatsMoved { reservation, moves, .. } => {

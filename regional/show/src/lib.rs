@@ -9,6 +9,7 @@
 mod apply;
 mod balance;
 mod best;
+mod breakdown;
 mod buyers;
 mod change_times;
 mod command;
@@ -22,9 +23,11 @@ pub mod ledger;
 mod manage;
 mod moment;
 mod money;
+mod order;
 mod payment;
 mod plan;
 mod reading;
+mod receipts;
 pub mod refund_steps;
 mod refusals;
 mod seat_holds;
@@ -33,12 +36,15 @@ mod seating;
 mod slab;
 mod state;
 pub mod steps;
+mod tax;
+mod terms;
 #[cfg(any(test, feature = "testing"))]
 pub mod testing;
 #[cfg(test)]
 mod tests;
 
 pub use best::best_seats;
+pub use breakdown::{Breakdown, BreakdownLine, LineKind, TaxTotal};
 pub use command::{
     Cancel, ChangeSeats, ChangeShow, CheckIn, Command, CommandRequest, CreateShow, Decision, Exit, KeyUse,
     ManualRefund, MoveSeats, NewRefund, Outcome, Refusal, Reserve, SeatSelection, StartPayment, UndoScan,
@@ -53,10 +59,12 @@ pub use event::{
 };
 pub use moment::Moment;
 pub use money::{Quote, quote};
+pub use order::{Order, OrderedItem};
 pub use payment::{
     Dispute, DisputeStatus, FirstResult, Method, Payment, PaymentStatus, Refund, RefundStatus,
 };
 pub use plan::{Category, Place, Plan, Row, Spot};
+pub use receipts::{Receipt, ReceiptHeading, ReceiptKind};
 pub use seat_type::SeatType;
 pub use seating::{SeatNumber, neighbours, seat_name};
 pub use slab::{Named, Owned, Slab, Slot, WithId};
@@ -64,3 +72,4 @@ pub use state::{
     Admission, Line, Reservation, ReservationStatus, Seat, SeatState, SeatStatus, Show, ShowStatus, Ticket,
     TicketStatus, Waiver,
 };
+pub use terms::{CategoryTerms, Fee, FeeBasis, MenuItem, SalesChannel, Seller, Terms};

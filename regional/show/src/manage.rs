@@ -96,7 +96,8 @@ pub(super) fn cancel_rest(
     for reservation in show.left_to_cancel().take(limit) {
         let refunds = spread(show, &reservation, show.paid_minor(&reservation), &mut ids);
         let seats = reservation.seats.iter().map(|line| line.seat).collect();
-        let cancellation = Cancellation { reservation: reservation.id, seats, refund: None, was: None };
+        let cancellation =
+            Cancellation { reservation: reservation.id, seats, refund: None, was: None, keeps_fees: false };
         events.extend(with_refunds(cancellation, refunds));
     }
     Ok(events)

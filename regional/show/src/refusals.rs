@@ -23,6 +23,12 @@ impl From<Refusal> for Problem {
                 Self::unprocessable("unknown-category", format!("seat {seat} has no price for `{category}`"))
                     .field("seats", format!("`{category}` is not a category of {seat}"))
             }
+            Refusal::CategoryLimit { category, limit } => {
+                Self::conflict("category-limit", format!("an order can have at most {limit} tickets of `{category}`"))
+                    .with("category", category)
+                    .with("limit", limit)
+            }
+            Refusal::UnknownItem(code) => Self::invalid("items", format!("`{code}` is not on offer for this order")),
             Refusal::NotEnoughSeats { free } => {
                 Self::conflict("seats-unavailable", "not enough seats of this type are free").with("free", free)
             }

@@ -14,10 +14,13 @@ use super::event::{Origin, Rule, ScanPurpose, SeatLine};
 use super::index::{Index, hash};
 use super::keys::Keys;
 use super::moment::Moment;
+use super::order::Order;
 use super::payment::{Payment, Refund};
 use super::plan::{Category, Plan};
+use super::receipts::Series;
 use super::seat_holds::SeatHolds;
 use super::slab::{Named, Slab, Slot, WithId};
+use super::terms::Terms;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, utoipa::ToSchema)]
 #[serde(rename_all = "snake_case")]
@@ -92,7 +95,9 @@ impl Seat {
 pub struct Line {
     pub seat: u32,
     pub category: Category,
+    /// The price after the discount.
     pub amount: i64,
+    pub discount: i64,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]
@@ -123,6 +128,10 @@ pub struct Reservation {
     /// The seats that it held last, and those that were paid and then canceled. They are shown after the
     /// reservation's end.
     pub given_up: ThinVec<Line>,
+    /// `None` if the show had no terms when the reservation was made.
+    pub order: Option<Box<Order>>,
+    /// The last receipt. [`Show::receipts_of`] returns all.
+    pub(super) receipt: Option<Slot>,
     pub status: ReservationStatus,
     pub created_at: Moment,
     pub updated_at: Moment,
@@ -186,12 +195,6 @@ impl Reservation {
     pub fn category_of(&self, seat: u32) -> Option<Category> {
         let line = self.seats.iter().chain(&self.given_up).find(|line| line.seat == seat);
         line.map(|line| line.category)
-    }
-
-    /// The total price of the seats that the reservation holds, or held when it ended, in minor units.
-    pub fn total_minor(&self) -> i64 {
-        let lines = if self.seats.is_empty() { &self.given_up } else { &self.seats };
-        lines.iter().fold(0, |sum: i64, line| sum.saturating_add(line.amount))
     }
 }
 
@@ -281,6 +284,8 @@ pub struct Admission {
 #[derive(Clone, Debug)]
 pub struct Show {
     pub plan: Arc<Plan>,
+    pub(super) terms: Option<Arc<Terms>>,
+    pub(super) series: Series,
     pub status: ShowStatus,
     /// The start, including changes by staff.
     pub starts_at: Timestamp,
@@ -393,7 +398,7 @@ impl Show {
         let mut known = self.plan.categories().iter().chain(&self.more_categories);
         let at = known.position(|name| **name == *line.category)?;
         let category = Category(u16::try_from(at).ok()?);
-        Some(Line { seat: line.seat, category, amount: line.amount })
+        Some(Line { seat: line.seat, category, amount: line.amount, discount: line.discount })
     }
 
     /// All reservations of the customer; none for a guest without an account. A contact address does not identify a

@@ -89,6 +89,7 @@ pub fn facts() -> Created {
             RefundTier { until_secs_before_start: 1_200, percent: 50 },
         ],
         hold_secs: 600,
+        terms: None,
     }
 }
 
@@ -182,6 +183,7 @@ impl Stage {
             selection,
             origin,
             by_staff,
+            items: Vec::new(),
         });
         refused(self.submit(CommandRequest { command, by: staff, key: None, trace: None, from: None }))
             .map(|()| id)

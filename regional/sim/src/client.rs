@@ -46,6 +46,8 @@ fn needs_staff(command: &Command) -> bool {
         | Command::CheckIn(_)
         | Command::Exit(_)
         | Command::UndoScan(_)
+        | Command::ChangeItems { .. }
+        | Command::HandOutItems { .. }
         | Command::MoveSeats(_)
         | Command::RequestConfirmation { .. } => true,
         _ => false,
@@ -259,6 +261,7 @@ impl World {
                 selection: SeatSelection::Best { count: 1, kind: None, category: None },
                 origin: None,
                 by_staff: true,
+                items: Vec::new(),
             });
             let request = Inquiry::Command(Rc::new(self.with_key(user, command)));
             let key = match &request {

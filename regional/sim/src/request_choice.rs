@@ -80,6 +80,7 @@ impl World {
                 selection,
                 origin,
                 by_staff,
+                items: Vec::new(),
             })
         };
         Some(match self.chance.weighed(&WANTS)? {

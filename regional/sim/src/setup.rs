@@ -252,5 +252,6 @@ pub fn facts(no: u8, home: &RegionName, chance: &mut Random) -> Created {
             RefundTier { until_secs_before_start: 15, percent: 50 },
         ],
         hold_secs: u32::try_from(chance.between(3, 20)).unwrap_or(10),
+        terms: None,
     }
 }

@@ -61,6 +61,15 @@ fn audit_fields(show: &Show, group: &CommandRecord, event: &Event) -> Option<Aud
         Event::PricesChanged { prices, was } => {
             ("show.prices", id, Some(json!({ "prices": was })), Some(json!({ "prices": prices })))
         }
+        Event::TermsChanged { terms, was } => {
+            ("show.terms", id, Some(json!({ "terms": was })), Some(json!({ "terms": terms })))
+        }
+        Event::ItemsHandedOut { reservation } => (
+            "reservation.hand_out",
+            reservation.to_string(),
+            None,
+            Some(json!({ "handed_out_at": group.at })),
+        ),
         Event::SeatLimitChanged { limit, was } => {
             let value = |limit: &Option<u32>| json!({ "max_seats_per_customer": limit });
             ("show.seat_limit", id, Some(value(was)), Some(value(limit)))
@@ -99,7 +108,7 @@ fn audit_fields(show: &Show, group: &CommandRecord, event: &Event) -> Option<Aud
             let after = json!({ "amount": show.plan.money(*amount), "reason": plain(reason) });
             ("payment.refund_manually", payment.to_string(), None, Some(after))
         }
-        Event::Canceled(Cancellation { reservation, seats, refund, was })
+        Event::Canceled(Cancellation { reservation, seats, refund, was, .. })
             if !is_own(show, group, *reservation) =>
         {
             let refund = refund.as_ref().map(|back| {

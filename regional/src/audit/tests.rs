@@ -221,6 +221,7 @@ fn staff_actions_on_a_show_are_audited_and_customer_actions_are_not() {
         selection: SeatSelection::Best { count: 3, kind: Some(show::SeatType::Premium), category: None },
         origin: None,
         by_staff: true,
+        items: Vec::new(),
     };
     // A show with a rule to waive: a customer may have one seat at most.
     let strict = Created { max_seats_per_customer: Some(1), ..facts() };

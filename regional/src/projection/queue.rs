@@ -254,10 +254,13 @@ impl Touched {
             | Event::OnSaleChanged { .. }
             | Event::FactsCorrected(_)
             | Event::PricesChanged { .. }
+            | Event::TermsChanged { .. }
             | Event::SeatLimitChanged { .. }
             | Event::ShowCanceled { .. } => self.facts = true,
             Event::Reserved { reservation, .. } => mark(&mut self.reservations, *reservation, true),
             Event::SeatsChanged { reservation, .. }
+            | Event::ItemsChanged { reservation, .. }
+            | Event::ItemsHandedOut { reservation }
             | Event::Lapsed { reservation }
             | Event::Extended { reservation, .. }
             | Event::SeatsMoved { reservation, .. }

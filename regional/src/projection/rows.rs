@@ -13,6 +13,7 @@ use show::{
 use super::queue::Touched;
 use crate::audit::{self, Line, PositionedRecord};
 use crate::notices::{self, Notice};
+use crate::reservations::receipts;
 use crate::reservations::view::StoredDetails;
 use crate::shows::view::ShowView;
 
@@ -72,6 +73,7 @@ pub(super) struct ReservationRow {
     pub updated_at: Timestamp,
     pub expires_at: Timestamp,
     pub rest: String,
+    pub receipts: Option<String>,
 }
 
 pub(super) struct PaymentRow {
@@ -183,6 +185,7 @@ impl Rows {
             updated_at: held.updated_at.time(),
             expires_at: held.expires_at.time(),
             rest: StoredDetails::of(show, held).to_json(),
+            receipts: receipts::stored(show, &held),
         });
         self.tickets.extend(held.tickets().map(|ticket| TicketRow {
             id: ticket.id,

@@ -74,7 +74,7 @@ impl Rows {
         let mut reservations = Table::new(
             "reservations",
             "show_id, own, customer, seller, contact, details, reference, status, created_at, updated_at, \
-             expires_at, rest",
+             expires_at, rest, receipts",
         );
         for row in &self.reservations {
             reservations.row(row.id.show(), row.id.own(), row.is_new);
@@ -89,6 +89,7 @@ impl Rows {
             reservations.time(row.updated_at);
             reservations.time(row.expires_at);
             reservations.bytes(row.rest.as_bytes());
+            reservations.optional(row.receipts.as_ref().map(String::as_bytes));
         }
         let mut payments = Table::new(
             "payments",

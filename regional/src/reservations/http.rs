@@ -12,8 +12,8 @@ use http::{HeaderValue, StatusCode, header};
 use jiff::Timestamp;
 use serde::Serialize;
 use show::{
-    Cancel, ChangeSeats, Command, Contact, ContactDigest, Owned, Reservation, Reserve, Show, WithId,
-    acts_as_staff, quote,
+    Cancel, ChangeSeats, Command, Contact, ContactDigest, OrderedItem, Owned, Reservation, Reserve, Show,
+    WithId, acts_as_staff, quote,
 };
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
@@ -25,7 +25,7 @@ use super::requests::{
     wanted,
 };
 use super::view::ReservationView;
-use super::{access, corrections, list};
+use super::{access, corrections, items, list, receipts};
 use crate::app::App;
 use crate::commands::{
     CallerContext, CommandOutcome, DryRun, ErrorResponse, RequestOrigin, mark_replayed, send_command,
@@ -42,6 +42,9 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/reservations/{id}", Permission::OwnerOr("reservation", "read")),
     // Not `reservation create`: every customer has that permission and would count as staff.
     ("PATCH", "/v1/reservations/{id}", Permission::OwnerOr("reservation", "cancel")),
+    ("PUT", "/v1/reservations/{id}/items", Permission::OwnerOr("reservation", "cancel")),
+    ("POST", "/v1/reservations/{id}/handout", Permission::Role("reservation", "correct")),
+    ("GET", "/v1/reservations/{id}/receipts", Permission::OwnerOr("reservation", "read")),
     ("POST", "/v1/reservations/{id}/cancel", Permission::OwnerOr("reservation", "cancel")),
     ("POST", "/v1/reservations/{id}/moves", Permission::OwnerOr("reservation", "correct")),
     ("POST", "/v1/reservations/{id}/confirmation", Permission::Role("reservation", "correct")),
@@ -52,6 +55,9 @@ pub fn routes() -> OpenApiRouter<App> {
         .routes(routes!(reserve, list::of_show))
         .routes(routes!(list::own))
         .routes(routes!(read, change))
+        .routes(routes!(items::change))
+        .routes(routes!(items::hand_out))
+        .routes(routes!(receipts::list))
         .routes(routes!(cancel))
         .routes(routes!(corrections::move_seats))
         .routes(routes!(corrections::confirm))
@@ -70,6 +76,8 @@ fn reference() -> String {
 struct KeyedRequest<'a> {
     seats: &'a Option<Vec<WantedSeat>>,
     best: &'a Option<BestSeats>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    items: Option<&'a [OrderedItem]>,
     contact: Option<ContactDigest>,
     #[serde(skip_serializing_if = "Option::is_none")]
     guest: Option<bool>,
@@ -88,7 +96,7 @@ struct KeyedRequest<'a> {
         (status = 201, description = "The seats are held", body = ReservationView,
          headers(("Location" = String, description = "The path of the reservation"),
                  ("Idempotent-Replayed" = Option<bool>, description = "`true` when it was answered before"))),
-        (status = 409, description = "`seats-unavailable` with `seats` (or, of `best`, how many are `free`), `single-seat-gap` and `companion-alone` with `seats`, `seat-limit` and `address-limit` with `limit`, `hold-limit` with `until` and, if it applies to single seats, `seats`, `not-on-sale`",
+        (status = 409, description = "`seats-unavailable` with `seats` (or, of `best`, how many are `free`), `single-seat-gap` and `companion-alone` with `seats`, `seat-limit`, `category-limit` and `address-limit` with `limit`, `hold-limit` with `until` and, if it applies to single seats, `seats`, `not-on-sale`",
          body = ProblemDetails, content_type = "application/problem+json"),
         (status = 421, description = "`not-owner`: the show has a new owner, which did not respond",
          body = ProblemDetails, content_type = "application/problem+json"),
@@ -104,6 +112,7 @@ async fn reserve(
     Json(body): Json<NewReservation>,
 ) -> Result<Response, ErrorResponse> {
     let selection = selection(&body)?;
+    let items = items::validated(body.items.as_deref().unwrap_or_default())?;
     let address = contact(body.contact_email.as_deref())?;
     let details = Details::of(&body)?;
     let actor = authorized.actor()?;
@@ -128,6 +137,7 @@ async fn reserve(
     let keyed_request = KeyedRequest {
         seats: &body.seats,
         best: &body.best,
+        items: body.items.as_deref(),
         contact: contact.as_ref().map(Contact::digest),
         guest: body.guest,
         details: details.as_ref().map(Contact::digest),
@@ -145,6 +155,7 @@ async fn reserve(
         contact,
         details,
         selection,
+        items,
         origin: origin_of_buyer,
         by_staff,
     });
@@ -208,7 +219,7 @@ async fn read(
     params(("id" = ReservationId, Path)), request_body = ChangedSeats,
     responses(
         (status = 200, description = "The reservation with its new seats", body = ReservationView),
-        (status = 409, description = "`seats-unavailable`, `single-seat-gap` and `companion-alone` with `seats`, `seat-limit` and `address-limit` with `limit`, `hold-limit` with `until` and `seats`, `not-on-sale`, `reservation-expired`, `payment-under-way`, `wrong-state`",
+        (status = 409, description = "`seats-unavailable`, `single-seat-gap` and `companion-alone` with `seats`, `seat-limit`, `category-limit` and `address-limit` with `limit`, `hold-limit` with `until` and `seats`, `not-on-sale`, `reservation-expired`, `payment-under-way`, `wrong-state`",
          body = ProblemDetails, content_type = "application/problem+json"),
     )
 )]

@@ -3,6 +3,7 @@
 pub(crate) mod access;
 #[cfg(test)]
 mod attack_tests;
+pub mod breakdown;
 #[cfg(test)]
 mod correction_tests;
 mod corrections;
@@ -11,7 +12,9 @@ pub(crate) mod details;
 mod export_tests;
 pub(crate) mod filter;
 mod http;
+mod items;
 pub(crate) mod list;
+pub(crate) mod receipts;
 pub mod requests;
 #[cfg(test)]
 mod route_tests;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use common::{FieldError, Problem};
 use serde::{Deserialize, Serialize};
-use show::{SeatSelection, SeatType};
+use show::{OrderedItem, SeatSelection, SeatType};
 use utoipa::ToSchema;
 
 /// The maximum number of seats in a request.
@@ -26,6 +26,9 @@ pub struct NewReservation {
     /// The best free seats.
     #[schema(nullable = false)]
     pub best: Option<BestSeats>,
+    /// Food and drink from the `terms` of the show.
+    #[schema(max_items = 20)]
+    pub items: Option<Vec<OrderedItem>>,
     /// Whether the seats are for a customer without an account, for instance at the counter. This needs the right to
     /// sell to guests. The default is `true` if there is a `contact_email`.
     pub guest: Option<bool>,

@@ -6,11 +6,12 @@ use common::{CinemaId, Currency, Money, PaymentId, ReservationId, ShowId, Ticket
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use show::{
-    CommandRecord, Contact, Event, Line, Reservation, ReservationStatus, SeatType, Show, TicketStatus,
-    Waiver, WithId,
+    Breakdown, CommandRecord, Contact, Event, Line, Reservation, ReservationStatus, SeatType, Show,
+    TicketStatus, Waiver, WithId,
 };
 use utoipa::ToSchema;
 
+use super::breakdown::BreakdownView;
 use crate::shows::view::local_text;
 
 #[derive(Clone, Debug, Serialize, ToSchema)]
@@ -22,7 +23,14 @@ pub struct ReservationView {
     pub show_id: ShowId,
     pub status: ReservationStatus,
     pub seats: Vec<ReservedSeat>,
+    /// With fees, food and drink, discounts and tax.
     pub total: Money,
+    /// The lines of the total. Absent if the reservation has neither terms nor a discount.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub breakdown: Option<BreakdownView>,
+    /// When staff handed out the food and drink.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub items_handed_out_at: Option<Timestamp>,
     /// What the customer must still pay to get the tickets. Zero unless the status is `reserved`.
     pub due: Money,
     pub created_at: Timestamp,
@@ -114,6 +122,9 @@ impl ReservationView {
             status: reservation.status,
             seats: lines.iter().map(|line| reserved_seat(show, line)).collect(),
             total: plan.money(reservation.total_minor()),
+            breakdown: breakdown(show, &reservation)
+                .map(|lines| BreakdownView::of(lines, plan.facts.currency)),
+            items_handed_out_at: reservation.order.as_ref().and_then(|order| order.handed_out_at),
             due: plan.money(show.due_minor(&reservation)),
             created_at: reservation.created_at.time(),
             updated_at: reservation.updated_at.time(),
@@ -144,15 +155,22 @@ impl ReservationView {
     /// The reservation as this group created it, for the first response, whatever happened later.
     pub fn first(show: &Show, group: &CommandRecord) -> Option<Self> {
         group.events.iter().find_map(|event| match event {
-            Event::Reserved { seats, .. } => {
+            Event::Reserved { reservation, seats, .. } => {
                 // The group is part of the state, so the show knows all its seats and categories.
                 let lines = seats.iter().filter_map(|line| show.line(line)).collect();
-                Reservation::begun(event, group, lines)
-                    .map(|reservation| Self::of(show, WithId::within(show.id(), &reservation)))
+                let mut begun = Reservation::begun(event, group, lines)?;
+                begun.order = show.first_order(*reservation, group);
+                Some(Self::of(show, WithId::within(show.id(), &begun)))
             }
             _ => None,
         })
     }
+}
+
+/// `None` if it would only repeat the seats.
+fn breakdown(show: &Show, reservation: &Reservation) -> Option<Breakdown> {
+    let has_discount = reservation.seats.iter().chain(&reservation.given_up).any(|line| line.discount != 0);
+    (reservation.order.is_some() || has_discount).then(|| show.breakdown(reservation))
 }
 
 fn reserved_seat(show: &Show, line: &Line) -> ReservedSeat {
@@ -181,6 +199,11 @@ pub struct StoredDetails {
     /// The tickets of visitors who left and may enter again.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     o: Vec<TicketId>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    b: Option<Breakdown>,
+    /// When food and drink were handed out.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    h: Option<Timestamp>,
     /// The amount due of a held reservation, if it is not the total.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     due: Option<i64>,
@@ -199,6 +222,8 @@ impl StoredDetails {
             p: show.payments_of(&reservation).map(|payment| payment.id).collect(),
             t: reservation.tickets().map(|t| (t.id, name(t.seat), t.status)).collect(),
             w: reservation.waivers.to_vec(),
+            b: breakdown(show, &reservation),
+            h: reservation.order.as_ref().and_then(|order| order.handed_out_at),
             due: Some(show.due_minor(&reservation)).filter(|due| {
                 reservation.status == ReservationStatus::Reserved && *due != reservation.total_minor()
             }),

@@ -227,5 +227,6 @@ fn facts(
         re_entry: new.re_entry.unwrap_or(false),
         refund_tiers: REFUND_TIERS.to_vec(),
         hold_secs: app.config.hold_secs,
+        terms: None,
     }
 }

@@ -227,6 +227,7 @@ fn check(handle: &ShowHandle, body: &ShowPatch) -> Result<ChangeShow, Problem> {
         on_sale_at: body.on_sale_at,
         prices,
         max_seats_per_customer: body.max_seats_per_customer,
+        terms: None,
     })
 }
 

@@ -6,7 +6,7 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp, Zoned};
 use serde::Serialize;
-use show::{SeatType, Show, ShowStatus};
+use show::{SeatType, Show, ShowStatus, Terms};
 use utoipa::ToSchema;
 
 /// The time that a hall stays booked after the film, for the audience to leave and for cleaning.
@@ -41,6 +41,9 @@ pub struct ShowView {
     pub on_sale_at: Option<Timestamp>,
     pub status: ShowStatus,
     pub prices: Vec<PriceView>,
+    /// Tax, categories, fees, and food and drink. Absent if the show has none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub terms: Option<Terms>,
     pub max_seats_per_customer: Option<u32>,
     pub single_gap_rule: bool,
     /// Whether visitors may leave and enter again with the same ticket.
@@ -114,6 +117,7 @@ impl ShowView {
                     amount: show.plan.money(p.amount),
                 })
                 .collect(),
+            terms: show.terms().cloned(),
             max_seats_per_customer: facts.max_seats_per_customer,
             single_gap_rule: facts.single_gap_rule,
             re_entry: facts.re_entry,

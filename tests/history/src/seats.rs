@@ -191,6 +191,9 @@ impl ShowState {
             | Event::FactsCorrected(_)
             | Event::PricesChanged { .. }
             | Event::SeatLimitChanged { .. }
+            | Event::TermsChanged { .. }
+            | Event::ItemsChanged { .. }
+            | Event::ItemsHandedOut { .. }
             | Event::ShowCanceled { .. }
             | Event::CheckedIn { .. } => {}
         }

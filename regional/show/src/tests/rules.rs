@@ -15,6 +15,7 @@ fn reservation_ids_are_unique() {
         selection: SeatSelection::Seats(vec![(seat.to_owned(), None)]),
         origin: None,
         by_staff: false,
+        items: Vec::new(),
     };
     assert!(matches!(stage.execute(Command::Reserve(again("A4"))), Decision::Refuse(Refusal::WrongState(_))));
     assert_eq!(stage.seat("A4"), SeatStatus::Free);
@@ -24,7 +25,7 @@ fn reservation_ids_are_unique() {
         customer: None,
         contact: None,
         details: None,
-        seats: vec![SeatLine { seat: 3, category: "adult".into(), amount: 1_000 }],
+        seats: vec![SeatLine { seat: 3, category: "adult".into(), amount: 1_000, discount: 0 }],
         expires_at: stage.now,
         held_since: None,
         origin: None,
@@ -80,6 +81,7 @@ fn invalid_seat_requests_get_specific_refusals() {
         selection: SeatSelection::Seats(seats),
         origin: None,
         by_staff: false,
+        items: Vec::new(),
     };
     let refusal = refused(stage.execute(Command::Reserve(reserve))).unwrap_err();
     assert!(matches!(refusal, Refusal::UnknownCategory { .. }));
@@ -453,6 +455,7 @@ fn an_idempotency_key_applies_to_one_command_for_a_day() {
             selection: SeatSelection::Seats(seats),
             origin: None,
             by_staff: false,
+            items: Vec::new(),
         });
         let key = Some(Key { id: [7; 16], body: [body; 16] });
         stage.submit(CommandRequest { command, by: None, key, trace: None, from: None })
@@ -750,6 +753,7 @@ fn staff_are_ordinary_customers_in_their_own_orders() {
         selection: SeatSelection::Seats(seats),
         origin: None,
         by_staff: true,
+        items: Vec::new(),
     };
     let limit = Refusal::SeatLimit { limit: 6 };
     assert_eq!(submit_as(&mut stage, bob, Command::Reserve(reserve.clone())).unwrap_err(), limit);

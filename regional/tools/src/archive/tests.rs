@@ -100,6 +100,7 @@ impl Stage {
             selection,
             origin: None,
             by_staff: false,
+            items: Vec::new(),
         };
         match self.execute(show, Command::Reserve(reserve)).await? {
             CommandResult::Done { .. } => Ok(id),

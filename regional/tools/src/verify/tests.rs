@@ -172,7 +172,7 @@ const LIES: &[(&str, Rule, Tamper)] = &[
             let Event::Blocked { seats, .. } = draft.event() else { unreachable!() };
             let seats: Vec<_> = seats
                 .iter()
-                .map(|s| show::SeatLine { seat: *s, category: "adult".into(), amount: 1 })
+                .map(|s| show::SeatLine { seat: *s, category: "adult".into(), amount: 1, discount: 0 })
                 .collect();
             let show = common::ShowId::new(&"eu".parse().unwrap());
             *draft.event() = Event::Reserved {

@@ -62,12 +62,13 @@ pub async fn long_show(url: &str, entries: u64) -> anyhow::Result<ShowId> {
                     seats: vec![0, 1],
                     refund: None,
                     was: None,
+                    keeps_fees: false,
                 })]
             }
             None => {
                 let reservation = ReservationId::new(show, now, rand::random());
                 last = Some(reservation);
-                let seat = |seat| SeatLine { seat, category: "adult".into(), amount: 1_000 };
+                let seat = |seat| SeatLine { seat, category: "adult".into(), amount: 1_000, discount: 0 };
                 vec![Event::Reserved {
                     reservation,
                     reference: "BENCH".into(),

@@ -106,7 +106,7 @@ impl Limit {
     /// The journal entry of each show, in the same format as Marquee's.
     fn events(&self) -> Vec<Vec<u8>> {
         let group = |show: ShowId, n: usize| {
-            let seat = |seat| SeatLine { seat, category: "adult".into(), amount: 1_000 };
+            let seat = |seat| SeatLine { seat, category: "adult".into(), amount: 1_000, discount: 0 };
             let first = u32::try_from(n).unwrap_or(0) * SEATS_A_BOOKING;
             let customer = Some(UserId::new());
             let event = Event::Reserved {

@@ -131,6 +131,7 @@ impl Marquee {
             selection: self.selection(booking),
             origin: Some(Origin(rand::random())),
             by_staff: false,
+            items: Vec::new(),
         });
         let pay = Command::StartPayment(StartPayment {
             id: PaymentId::new(show, now, payment),
@@ -213,6 +214,7 @@ pub(super) fn facts(region: &RegionName, seats: u32) -> Created {
         re_entry: false,
         refund_tiers: Vec::new(),
         hold_secs: 3_600,
+        terms: None,
     }
 }
 
@@ -236,6 +238,7 @@ impl Design for Marquee {
             selection: self.selection(booking),
             origin: None,
             by_staff: false,
+            items: Vec::new(),
         });
         let request = CommandRequest { command, by: Some(customer), key: None, trace: None, from: None };
         match self.leaders.execute(show, request).await {

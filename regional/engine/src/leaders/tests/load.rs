@@ -45,6 +45,7 @@ fn command(show: ShowId, what: &str) -> Command {
             selection: SeatSelection::Seats(rest.split(',').map(|seat| (seat.to_owned(), None)).collect()),
             origin: None,
             by_staff: false,
+            items: Vec::new(),
         }),
         "pay" => Command::StartPayment(StartPayment {
             id: PaymentId::new(show, now, rand::random()),

@@ -272,6 +272,7 @@ impl Step {
                 selection,
                 origin: (buyer % 4 != 3).then_some(Origin(u64::from(buyer % 4 / 2))),
                 by_staff: staff,
+                items: Vec::new(),
             })
         };
         let command = match self {

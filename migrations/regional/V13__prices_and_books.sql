@@ -1,0 +1,22 @@
+
+-- The lines of a reservation's receipts, as JSON. They are text in a row that is written anyway, so that a purchase needs
+-- no further statement, index or parsing.
+ALTER TABLE reservations ADD COLUMN receipts text;
+
+-- One row for each line of a receipt. Amounts are in minor units of the show's currency, and negative for what a receipt
+-- takes back. `issued_at` lies between `reserved_at` and `changed_at`: filter on these too, so that Postgres parses only
+-- the reservations of a period.
+CREATE VIEW receipt_lines AS
+SELECT r.show_id, r.own AS reservation, r.created_at AS reserved_at, r.updated_at AS changed_at,
+       (l.line->>0)::integer AS number,
+       l.line->>1 AS receipt_kind,  -- sale, cancellation, refund, exchange
+       (l.line->>2)::timestamptz AS issued_at,
+       l.line->>3 AS kind,          -- ticket, fee, item, cancellation_fee, refund
+       l.line->>4 AS code,          -- of the category, fee or item
+       (l.line->>5)::integer AS tax_ppm,
+       (l.line->>6)::bigint AS quantity,
+       (l.line->>7)::bigint AS discount,
+       (l.line->>8)::bigint AS gross,
+       (l.line->>8)::bigint - (l.line->>9)::bigint AS net,
+       (l.line->>9)::bigint AS tax
+  FROM reservations r CROSS JOIN LATERAL jsonb_array_elements(r.receipts::jsonb) AS l (line);
