@@ -95,6 +95,12 @@ pub const ALL: &[ProblemCode] = &[
         "Repeat the request after `Retry-After` seconds.",
     ),
     ProblemCode::new(
+        "category-limit",
+        &[409],
+        "The order has more tickets of `category` than the cinema's `limit` for one order.",
+        "Choose fewer tickets of this category.",
+    ),
+    ProblemCode::new(
         "change-under-way",
         &[409],
         "Another change of the show's regions, or of the registry's voters, is not complete yet.",

@@ -256,9 +256,11 @@ const TABLE: &[Route] = &[
     any("/v1/reservations/{id}", Show).writes(Sell).optional_keys(&[("PATCH", "")]),
     any("/v1/reservations/{id}/payments", Show).writes(Sell),
     any("/v1/reservations/{id}/cancel", Show).writes(Sell).optional_keys(&[("POST", "cancel")]),
-    any("/v1/reservations/{id}/{*rest}", Show)
-        .writes(Sell)
-        .optional_keys(&[("POST", "moves"), ("POST", "confirmation")]),
+    any("/v1/reservations/{id}/{*rest}", Show).writes(Sell).optional_keys(&[
+        ("POST", "moves"),
+        ("POST", "confirmation"),
+        ("POST", "handout"),
+    ]),
     get("/v1/payments", Gateway).reads(Report),
     any("/v1/payments", Region).reads(Report).writes(Sell),
     any("/v1/payments/{id}", Show).writes(Sell),

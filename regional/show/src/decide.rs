@@ -670,7 +670,7 @@ fn cancel(show: &Show, command: &Cancel, by: Option<UserId>, now: Timestamp) -> 
     let by_other = by_staff || (by.is_some() && !is_same(by, reservation.customer));
     let was = by_other.then(|| Before { status: reservation.status, seats: numbers(&reservation.seats) });
     Ok(with_refunds(
-        Cancellation { reservation: reservation.id, seats, refund: None, was, keeps_fees: false },
+        Cancellation { reservation: reservation.id, seats, refund: None, was, keeps_fees },
         refunds,
     ))
 }

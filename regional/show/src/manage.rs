@@ -9,6 +9,7 @@ use super::balance::{refund_ids, spread, with_refunds};
 use super::command::{ChangeShow, Refusal};
 use super::corrections::change_terms;
 use super::event::{Cancellation, Event};
+use super::money::refund_of_canceled_show;
 use super::slab::WithId;
 use super::state::{Reservation, ReservationStatus, SeatStatus, Show, ShowStatus};
 
@@ -94,7 +95,7 @@ pub(super) fn cancel_rest(
     let mut ids = refund_ids(RefundId::new(show.id(), now, chance));
     let mut events = Vec::new();
     for reservation in show.left_to_cancel().take(limit) {
-        let refunds = spread(show, &reservation, show.paid_minor(&reservation), &mut ids);
+        let refunds = spread(show, &reservation, refund_of_canceled_show(show, &reservation), &mut ids);
         let seats = reservation.seats.iter().map(|line| line.seat).collect();
         let cancellation =
             Cancellation { reservation: reservation.id, seats, refund: None, was: None, keeps_fees: false };

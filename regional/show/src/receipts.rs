@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use crate::breakdown::{Bill, Breakdown, LineKind};
 use crate::order::{Order, bill};
 use crate::slab::{Slot, push};
-use crate::{Line, Moment, PaymentStatus, Reservation, ReservationStatus, Seller, Show, tax};
+use crate::{Line, Moment, Reservation, ReservationStatus, Seller, Show};
 
 /// Most orders of a show equal one of a few others. This many statements are compared before a new one is stored.
 const SHARED_STATEMENTS: usize = 32;
@@ -63,7 +63,7 @@ struct Issued {
 /// An order at the time of a receipt.
 #[derive(Clone, Debug, PartialEq)]
 struct Statement {
-    /// The money that the cinema keeps.
+    /// The money that the cinema keeps. Owed money is not part of it, so a failed refund changes no receipt.
     kept: i64,
     heading: Slot,
     is_refunded: bool,
@@ -140,7 +140,7 @@ impl Show {
         let heading = self.heading(slot);
         let reservation = &self.reservations[slot];
         let statement = Statement {
-            kept: self.revenue(reservation),
+            kept: self.paid_minor(reservation),
             heading,
             is_refunded: reservation.status == ReservationStatus::Refunded,
             seats: reservation.seats.iter().map(|line| Line { seat: 0, ..*line }).collect(),
@@ -154,14 +154,6 @@ impl Show {
         if !previous.is_some_and(is_right) {
             self.reservations[slot].receipt = Some(self.series.issue(statement, previous, at));
         }
-    }
-
-    /// What the cinema keeps for a reservation. Owed money is not part of it, so a failed refund changes no receipt.
-    fn revenue(&self, reservation: &Reservation) -> i64 {
-        let is_captured = |status| !matches!(status, PaymentStatus::Pending | PaymentStatus::Failed);
-        let paid =
-            self.payments_of(reservation).filter(|payment| !payment.unclaimed && is_captured(payment.status));
-        tax::sum(paid.map(|payment| payment.remainder()))
     }
 
     /// Finds or stores the present heading for a reservation.

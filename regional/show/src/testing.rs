@@ -7,8 +7,8 @@ use jiff::{SignedDuration, Timestamp};
 
 use crate::{
     Cancel, ChangeSeats, Command, CommandRecord, CommandRequest, Contact, Created, Decision, Event, Method,
-    Origin, Outcome, PlanRow, PlanSeat, PriceLine, RefundTier, Refusal, Reservation, Reserve, SeatSelection,
-    SeatStatus, SeatType, Show, StartPayment, decide,
+    OrderedItem, Origin, Outcome, PlanRow, PlanSeat, PriceLine, RefundTier, Refusal, Reservation, Reserve,
+    SeatSelection, SeatStatus, SeatType, Show, StartPayment, Terms, decide,
 };
 
 /// A journal of format 1 that contains every kind of event, one entry per line.
@@ -91,6 +91,27 @@ pub fn facts() -> Created {
         hold_secs: 600,
         terms: None,
     }
+}
+
+/// Terms for the show of [`facts`]. Tickets and popcorn include 7% tax, fees and cola 19%.
+pub fn terms() -> Terms {
+    let euro = |cents: i64| serde_json::json!({"amount": cents, "currency": "EUR"});
+    let terms = serde_json::json!({
+        "seller": {"name": "Lichtburg GmbH", "address": "Side Street 2", "tax_id": "DE123456789"},
+        "ticket_tax_ppm": 70_000,
+        "categories": [{"code": "child", "label": "Child", "proof": "Proof of age", "max_per_order": 1}],
+        "fees": [
+            {"code": "booking", "label": "Booking fee", "amount": euro(50), "per": "ticket",
+             "channels": ["online"], "refundable": false, "tax_ppm": 190_000},
+            {"code": "service", "label": "Service fee", "amount": euro(90), "per": "order",
+             "channels": ["online", "partner"], "refundable": true, "tax_ppm": 190_000},
+        ],
+        "items": [
+            {"code": "popcorn", "label": "Popcorn", "price": euro(550), "tax_ppm": 70_000},
+            {"code": "cola", "label": "Cola", "price": euro(390), "tax_ppm": 190_000},
+        ],
+    });
+    serde_json::from_value(terms).unwrap()
 }
 
 impl Default for Stage {
@@ -193,6 +214,12 @@ impl Stage {
         let seats = seats.iter().map(|s| ((*s).to_owned(), None)).collect();
         let change = ChangeSeats { reservation, seats, by_staff: false };
         refused(self.execute(Command::ChangeSeats(change)))
+    }
+
+    pub fn order_items(&mut self, reservation: ReservationId, items: &[(&str, u32)]) -> Result<(), Refusal> {
+        let items =
+            items.iter().map(|&(code, quantity)| OrderedItem { code: code.into(), quantity }).collect();
+        refused(self.execute(Command::ChangeItems { reservation, items }))
     }
 
     pub fn start_payment(

@@ -46,7 +46,6 @@ fn needs_staff(command: &Command) -> bool {
         | Command::CheckIn(_)
         | Command::Exit(_)
         | Command::UndoScan(_)
-        | Command::ChangeItems { .. }
         | Command::HandOutItems { .. }
         | Command::MoveSeats(_)
         | Command::RequestConfirmation { .. } => true,

@@ -255,7 +255,10 @@ pub struct Stored {
 impl From<Stored> for ReservationView {
     fn from(stored: Stored) -> Self {
         let money = |amount: i64| Money::new(amount, stored.currency);
-        let total: i64 = stored.rest.s.iter().map(|(_, _, _, amount)| amount).sum();
+        let total: i64 = match &stored.rest.b {
+            Some(breakdown) => breakdown.total(),
+            None => stored.rest.s.iter().map(|(_, _, _, amount)| amount).sum(),
+        };
         let is_held = stored.status == ReservationStatus::Reserved;
         Self {
             id: stored.id,
@@ -263,6 +266,8 @@ impl From<Stored> for ReservationView {
             show_id: stored.id.show(),
             status: stored.status,
             total: money(total),
+            breakdown: stored.rest.b.map(|lines| BreakdownView::of(lines, stored.currency)),
+            items_handed_out_at: stored.rest.h,
             due: money(if is_held { stored.rest.due.unwrap_or(total) } else { 0 }),
             seats: stored
                 .rest

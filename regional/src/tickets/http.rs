@@ -56,6 +56,12 @@ pub(super) struct TicketView {
     pub seat: String,
     #[schema(example = "adult")]
     pub category: String,
+    /// The cinema's name for the category, if it has one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub category_label: Option<String>,
+    /// What the visitor must show at the door for this category.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub proof: Option<String>,
     pub status: TicketStatus,
     /// The text for the QR code.
     pub token: String,
@@ -120,6 +126,7 @@ fn view(
 ) -> Option<(TicketView, Option<UserId>)> {
     let (reservation, ticket) = show.ticket(id)?;
     let seat = show.plan.place(ticket.seat).name.to_owned();
+    let conditions = show.category_terms(&reservation, ticket.seat);
     let view = TicketView {
         id,
         reservation_id: reservation.id,
@@ -128,6 +135,8 @@ fn view(
         token: app.ticket_keys.token(id, &seat),
         seat,
         category: category(show, &reservation, &ticket),
+        category_label: conditions.map(|conditions| conditions.label.clone()),
+        proof: conditions.and_then(|conditions| conditions.proof.clone()),
         status: ticket.status,
         admitted_at: show.admission(&ticket).map(|admission| admission.at.time()),
         outside: ticket.is_outside(),
@@ -170,6 +179,12 @@ struct Scanned {
     reservation_id: ReservationId,
     seat: String,
     category: String,
+    /// The cinema's name for the category, if it has one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    category_label: Option<String>,
+    /// What the visitor must show at the door for this category.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    proof: Option<String>,
     /// The first admission, by the scanner's clock if it was offline.
     admitted_at: Option<Timestamp>,
     /// When the server recorded that admission.
@@ -296,6 +311,7 @@ fn category(show: &Show, reservation: &Reservation, ticket: &Ticket) -> String {
 fn scanned(show: &Show, id: TicketId, purpose: ScanPurpose) -> Option<Scanned> {
     let (reservation, ticket) = show.ticket(id)?;
     let admission = show.admission(&ticket);
+    let conditions = show.category_terms(&reservation, ticket.seat);
     Some(Scanned {
         result: match purpose {
             ScanPurpose::Entry => "admitted",
@@ -306,6 +322,8 @@ fn scanned(show: &Show, id: TicketId, purpose: ScanPurpose) -> Option<Scanned> {
         reservation_id: reservation.id,
         seat: show.plan.place(ticket.seat).name.to_owned(),
         category: category(show, &reservation, &ticket),
+        category_label: conditions.map(|conditions| conditions.label.clone()),
+        proof: conditions.and_then(|conditions| conditions.proof.clone()),
         admitted_at: admission.map(|admission| admission.at.time()),
         recorded_at: admission.map(|admission| admission.recorded_at.time()),
     })

@@ -159,6 +159,8 @@ mod tests {
             show_id,
             seat: "Balkon-12a".into(),
             category: "student".into(),
+            category_label: None,
+            proof: None,
             status: TicketStatus::Valid,
             token: "x".repeat(300),
             admitted_at: None,

@@ -9,7 +9,7 @@ const PAGE: &str = include_str!("../../../../docs/selling.md");
 
 /// The number of refusals. A new one compiles only after it gets a number in [`kind`], and the test fails
 /// until [`story`] reaches it.
-const KINDS: usize = 28;
+const KINDS: usize = 30;
 
 fn kind(refusal: &Refusal) -> usize {
     match refusal {
@@ -41,6 +41,8 @@ fn kind(refusal: &Refusal) -> usize {
         Refusal::OwnOrder => 25,
         Refusal::NoToken => 26,
         Refusal::TooManyDeclines { .. } => 27,
+        Refusal::CategoryLimit { .. } => 28,
+        Refusal::UnknownItem(_) => 29,
     }
 }
 
@@ -166,6 +168,12 @@ fn story() -> Vec<Refusal> {
         (late.cancel(bought.0, None, false), ())
     };
     no(late);
+
+    let mut priced = Stage::of(Created { terms: terms().stored(), ..crate::testing::facts() });
+    let children = ["A3", "A4"].map(|seat| (seat.to_owned(), Some("child".to_owned())));
+    no(ids(priced.reserve_with(Wanted::new(SeatSelection::Seats(children.into())))));
+    let hungry = priced.reserve(ada, &["A3"]).unwrap();
+    no(priced.order_items(hungry, &[("caviar", 1)]));
 
     // Declines after 3-D Secure count too, and other failures do not.
     let mut tested = Stage::new();
