@@ -20,3 +20,9 @@ SELECT r.show_id, r.own AS reservation, r.created_at AS reserved_at, r.updated_a
        (l.line->>8)::bigint - (l.line->>9)::bigint AS net,
        (l.line->>9)::bigint AS tax
   FROM reservations r CROSS JOIN LATERAL jsonb_array_elements(r.receipts::jsonb) AS l (line);
+
+-- The price card of a cinema, with its version, as the API represents it.
+CREATE TABLE price_cards (cinema_id uuid PRIMARY KEY REFERENCES cinemas (id), card jsonb NOT NULL);
+
+-- Shows have the fields `format` and `prices_from_card`. This brings existing rows up to date.
+UPDATE shows SET view = view || '{"format": "2d", "prices_from_card": false}' WHERE NOT view ? 'format';

@@ -22,6 +22,7 @@ pub mod notices;
 mod operators;
 mod origin;
 pub mod payments;
+mod price_cards;
 pub mod projection;
 mod reports;
 pub mod reservations;
@@ -67,6 +68,7 @@ const RETRY: Duration = Duration::from_millis(500);
 fn api() -> (OpenApiRouter<App>, Vec<(&'static str, &'static str, Permission)>) {
     let routes = movies::routes()
         .merge(cinemas::routes())
+        .merge(price_cards::routes())
         .merge(halls::routes())
         .merge(shows::routes())
         .merge(reservations::routes())
@@ -77,6 +79,7 @@ fn api() -> (OpenApiRouter<App>, Vec<(&'static str, &'static str, Permission)>) 
     let permissions = [
         movies::PERMISSIONS,
         cinemas::PERMISSIONS,
+        price_cards::PERMISSIONS,
         halls::PERMISSIONS,
         shows::PERMISSIONS,
         reservations::PERMISSIONS,

@@ -59,8 +59,9 @@ pub struct TestRegion {
 }
 
 /// Role, resource and action of each rule. `partner` is a shop that sells to guests; `kiosk` takes cash for that.
-const RULES: [(&str, &str, &str); 19] = [
+const RULES: &[(&str, &str, &str)] = &[
     ("manager", "cinema", "write"),
+    ("manager", "price_card", "write"),
     ("manager", "hall", "write"),
     ("manager", "show", "write"),
     ("manager", "report", "read"),

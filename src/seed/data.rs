@@ -30,7 +30,20 @@ pub struct Cinema {
     pub time_zone: String,
     pub currency: String,
     pub prices: Prices,
+    pub terms: Terms,
     pub halls: Vec<Hall>,
+}
+
+/// Tax rates in parts per million, and the prices of food in minor units. The rates are examples.
+#[derive(Clone, Copy, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Terms {
+    #[serde(default)]
+    pub prices_exclude_tax: bool,
+    pub ticket_tax_ppm: u32,
+    pub food_tax_ppm: u32,
+    pub popcorn: i64,
+    pub drink: i64,
 }
 
 /// Prices in minor units of the cinema's currency.
@@ -88,6 +101,27 @@ pub fn films_csv(titles: &[String]) -> anyhow::Result<Vec<u8>> {
 }
 
 impl Cinema {
+    pub fn price_card(&self) -> Value {
+        let Terms { prices_exclude_tax, ticket_tax_ppm, food_tax_ppm, popcorn, drink } = self.terms;
+        let item = |code: &str, label: &str, amount: i64| {
+            let price = json!({"amount": amount, "currency": self.currency});
+            json!({"code": code, "label": label, "price": price, "tax_ppm": food_tax_ppm})
+        };
+        json!({
+            "currency": self.currency,
+            "rules": [
+                {"name": "Evening", "times": {"from": "17:00", "until": "06:00"}, "prices": self.prices.table(true)},
+                {"name": "Daytime", "prices": self.prices.table(false)},
+            ],
+            "terms": {
+                "prices_exclude_tax": prices_exclude_tax,
+                "ticket_tax_ppm": ticket_tax_ppm,
+                "categories": [{"code": "senior", "label": "Senior", "proof": "Proof of age (65 or older)"}],
+                "items": [item("popcorn", "Popcorn", popcorn), item("cola", "Cola", drink)],
+            },
+        })
+    }
+
     pub fn body(&self) -> Value {
         json!({
             "name": self.name, "address": self.address, "latitude": self.latitude,

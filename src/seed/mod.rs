@@ -216,6 +216,8 @@ async fn seed_region(
                 Ok(_) => Ok(true),
                 // The hall has another show at this time, which a user created.
                 Err(failure) if failure.code() == "hall-busy" => Ok(false),
+                // A user changed the price card, and no rule matches this show.
+                Err(failure) if failure.to_string().contains("price card") => Ok(false),
                 Err(failure) => Err(failure),
             }
         })
@@ -225,7 +227,8 @@ async fn seed_region(
     Ok(added.into_iter().filter(|made| *made).count())
 }
 
-/// Finds or creates a cinema and its halls. Returns the cinema's id and the halls' ids in the order of the data file.
+/// Finds or creates a cinema, its price card and its halls. Returns the cinema's id and the halls' ids in the order of
+/// the data file.
 async fn ensure_cinema(api: &Api, cinema: &data::Cinema) -> anyhow::Result<(String, Vec<String>)> {
     let known = api.list(&format!("/v1/cinemas?q={}", encode(&cinema.name))).await?;
     let known = known.iter().find(|c| c["name"] == cinema.name.as_str());
@@ -237,6 +240,10 @@ async fn ensure_cinema(api: &Api, cinema: &data::Cinema) -> anyhow::Result<(Stri
         Some(_) => api.get(&format!("/v1/cinemas/{id}")).await?,
         None => Value::Null,
     };
+    let card = format!("/v1/cinemas/{id}/price-card");
+    if known.is_none() || api.get(&card).await?["version"] == 0 {
+        api.put(&card, &cinema.price_card()).await?;
+    }
     let mut halls = Vec::new();
     for hall in &cinema.halls {
         let existing =
@@ -295,7 +302,6 @@ async fn missing_shows(
                         "hall_id": hall_id,
                         "movie_id": show.movie_id,
                         "starts_at": show.starts_at,
-                        "prices": cinema.prices.table(show.evening),
                         "max_seats_per_customer": 10,
                         "re_entry": true,
                     }),

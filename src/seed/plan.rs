@@ -20,8 +20,6 @@ const WEEKEND_SLOTS_MIN: [i64; 4] = [11 * 60, 14 * 60, 17 * 60, 20 * 60];
 /// An additional slot on Fridays and Saturdays. Most of these shows end after midnight, and a few start after it.
 const LATE_SLOT_MIN: i64 = 23 * 60 + 15;
 
-const EVENING_BEGINS_MIN: i64 = 17 * 60;
-
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Film {
     pub id: String,
@@ -33,8 +31,6 @@ pub struct PlannedShow {
     pub movie_id: String,
     pub starts_at: Timestamp,
     pub ends_at: Timestamp,
-    /// Whether the evening surcharge applies.
-    pub evening: bool,
 }
 
 /// Plans one hall's shows on one business day. `hall` is any number that differs between the halls of a cinema.
@@ -70,7 +66,6 @@ pub fn plan_day(hall: usize, date: Date, zone: &TimeZone, films: &[Film]) -> Vec
             movie_id: film.id.clone(),
             starts_at,
             ends_at: starts_at + SignedDuration::from_mins(film.runtime_min),
-            evening: start_min >= EVENING_BEGINS_MIN,
         });
     }
     planned

@@ -119,6 +119,7 @@ async fn create_show(examples: &mut Examples, admin: &Client) -> String {
     examples.send(admin, "set_poster", &movie, &[]).await;
     let cinema = text(&examples.send(admin, "create_cinema", "", &[]).await, "id");
     examples.send(admin, "update_cinema", &cinema, &[]).await;
+    examples.send(admin, "replace_price_card", &cinema, &[]).await;
     let hall = text(&examples.send(admin, "create_hall", &cinema, &[]).await, "id");
     let ids = [("hall_id", hall.as_str()), ("movie_id", movie.as_str())];
     let show = text(&examples.send(admin, "create_show", "", &ids).await, "id");

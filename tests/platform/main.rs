@@ -32,6 +32,7 @@ mod logs;
 mod operations;
 mod orders;
 mod payments;
+mod prices;
 mod purchase;
 mod readme;
 mod refunds;
@@ -66,6 +67,7 @@ const JOURNEYS: &[(&str, Journey)] = journeys! {
     "catalogue" => catalogue::walk,
     "purchase" => purchase::walk,
     "selling" => selling::walk,
+    "prices" => prices::walk,
     "check-in" => check_in::walk,
     "refunds" => refunds::walk,
     "payments" => payments::walk,

@@ -21,6 +21,7 @@ const PERMISSIONS: &[(&str, &[&str])] = &[
     ("ownership", &["read"]),
     ("payment", &["read", "cash"]),
     ("policy", &["read", "write"]),
+    ("price_card", &["write"]),
     ("refund", &["create"]),
     ("region", &["drain", "restore", "give_up"]),
     ("report", &["read"]),

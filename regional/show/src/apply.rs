@@ -278,7 +278,8 @@ impl Show {
                 correction.now.apply_to(self.facts());
                 Ok(())
             }
-            Event::PricesChanged { prices, .. } => {
+            Event::PricesChanged { prices, from_card, .. } => {
+                self.facts().prices_from_card = *from_card;
                 self.facts().prices.clone_from(prices);
                 Ok(())
             }

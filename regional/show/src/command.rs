@@ -95,6 +95,10 @@ pub struct ChangeShow {
     pub on_sale_at: Option<Option<Timestamp>>,
     /// The whole price list, for reservations from now on.
     pub prices: Option<Vec<PriceLine>>,
+    /// The price list of the cinema's card. Ignored if the show's prices were set by hand.
+    pub card_prices: Option<Vec<PriceLine>>,
+    /// Whether the prices follow the card from now on. `prices` implies `false`.
+    pub prices_from_card: Option<bool>,
     /// For reservations from now on. `Some(None)`: no limit.
     pub max_seats_per_customer: Option<Option<u32>>,
     /// For reservations from now on. `Some(None)`: no terms.

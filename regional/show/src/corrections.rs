@@ -61,8 +61,11 @@ pub(super) fn correct_facts(show: &Show, wanted: &CorrectableFacts, now: Timesta
 pub(super) fn change_terms(show: &Show, command: &ChangeShow) -> Vec<Event> {
     let facts = &show.plan.facts;
     let mut events = Vec::new();
-    if let Some(prices) = command.prices.as_ref().filter(|prices| **prices != facts.prices) {
-        events.push(Event::PricesChanged { prices: prices.clone(), was: facts.prices.clone() });
+    let from_card = command.prices.is_none() && command.prices_from_card.unwrap_or(facts.prices_from_card);
+    let wanted = if from_card { &command.card_prices } else { &command.prices };
+    let prices = wanted.as_ref().unwrap_or(&facts.prices);
+    if *prices != facts.prices || from_card != facts.prices_from_card {
+        events.push(Event::PricesChanged { prices: prices.clone(), was: facts.prices.clone(), from_card });
     }
     if let Some(terms) = command.terms.as_ref().filter(|terms| terms.as_deref() != show.terms()) {
         events.push(Event::TermsChanged { terms: terms.clone(), was: show.terms().cloned().map(Box::new) });

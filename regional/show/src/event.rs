@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 
 use super::contact::Contact;
 use super::payment::Method;
+use super::price_rules::ShowFormat;
 use super::seating::SeatNumber;
 use super::state::ReservationStatus;
 use crate::{OrderedItem, SeatType, Terms};
@@ -240,6 +241,9 @@ written_and_read! {
             prices: Vec<PriceLine>,
             #[serde(default, skip_serializing_if = "Vec::is_empty")]
             was: Vec<PriceLine>,
+            /// Whether the prices follow the cinema's price card from now on.
+            #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+            from_card: bool,
         },
         /// The terms of later reservations; absent: none.
         TermsChanged {
@@ -384,6 +388,11 @@ pub struct Created {
     pub starts_at: Timestamp,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub on_sale_at: Option<Timestamp>,
+    #[serde(default, skip_serializing_if = "ShowFormat::is_default")]
+    pub format: ShowFormat,
+    /// Whether `prices` follow the cinema's price card. Otherwise they were set by hand.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub prices_from_card: bool,
     pub rows: Vec<PlanRow>,
     pub prices: Vec<PriceLine>,
     #[serde(default, skip_serializing_if = "Option::is_none")]

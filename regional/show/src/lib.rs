@@ -26,6 +26,7 @@ mod money;
 mod order;
 mod payment;
 mod plan;
+mod price_rules;
 mod reading;
 mod receipts;
 pub mod refund_steps;
@@ -64,6 +65,7 @@ pub use payment::{
     Dispute, DisputeStatus, FirstResult, Method, Payment, PaymentStatus, Refund, RefundStatus,
 };
 pub use plan::{Category, Place, Plan, Row, Spot};
+pub use price_rules::{PriceRule, RuleDates, RulePrice, RuleTimes, Screening, ShowFormat, select_prices};
 pub use receipts::{Receipt, ReceiptHeading, ReceiptKind};
 pub use seat_type::SeatType;
 pub use seating::{SeatNumber, neighbours, seat_name};

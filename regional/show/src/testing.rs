@@ -72,6 +72,8 @@ pub fn facts() -> Created {
         time_zone: "Europe/Berlin".into(),
         currency: "EUR".parse().unwrap(),
         starts_at: start() + SignedDuration::from_hours(24),
+        format: crate::ShowFormat::TwoD,
+        prices_from_card: false,
         on_sale_at: Some(start()),
         rows: vec![row("A", [Accessible, Companion, Standard, Standard]), row("B", [Premium; 4])],
         prices: vec![

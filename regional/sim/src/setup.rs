@@ -230,6 +230,8 @@ pub fn facts(no: u8, home: &RegionName, chance: &mut Random) -> Created {
         time_zone: "UTC".into(),
         currency: "EUR".parse().unwrap_or_else(|_| unreachable!("a currency")),
         starts_at: epoch() + SignedDuration::from_secs(starts_in),
+        format: show::ShowFormat::TwoD,
+        prices_from_card: false,
         on_sale_at: on_sale_in.map(|secs| epoch() + SignedDuration::from_secs(secs)),
         rows: vec![
             row("A", [Accessible, Companion, Standard, Standard]),

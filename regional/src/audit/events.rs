@@ -58,8 +58,9 @@ fn audit_fields(show: &Show, group: &CommandRecord, event: &Event) -> Option<Aud
             let (before, after) = (json!({ "on_sale_at": was }), json!({ "on_sale_at": on_sale_at }));
             ("show.on_sale", id, Some(before), Some(after))
         }
-        Event::PricesChanged { prices, was } => {
-            ("show.prices", id, Some(json!({ "prices": was })), Some(json!({ "prices": prices })))
+        Event::PricesChanged { prices, was, from_card } => {
+            let action = if *from_card { "show.card_prices" } else { "show.prices" };
+            (action, id, Some(json!({ "prices": was })), Some(json!({ "prices": prices })))
         }
         Event::TermsChanged { terms, was } => {
             ("show.terms", id, Some(json!({ "terms": was })), Some(json!({ "terms": terms })))

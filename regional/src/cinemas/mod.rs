@@ -256,6 +256,6 @@ async fn details(
 }
 
 /// 421 with the cinema's home region if that is another one.
-fn require_home(app: &App, id: CinemaId) -> Result<(), Problem> {
+pub(crate) fn require_home(app: &App, id: CinemaId) -> Result<(), Problem> {
     if id.is_home(app.region()) { Ok(()) } else { Err(app.not_here(id.home_tag(), "cinema")) }
 }

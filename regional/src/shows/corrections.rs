@@ -15,6 +15,7 @@ use common::{CinemaId, HallId, Problem, ShowId};
 use engine::leaders::LeaderError;
 use futures::StreamExt;
 use jiff::Timestamp;
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use show::{Command, CommandRequest, CorrectableFacts};
 use tokio_postgres::Row;
@@ -24,6 +25,7 @@ use uuid::Uuid;
 
 use super::view::TURNAROUND;
 use crate::app::{App, db_failed};
+use crate::price_cards;
 
 /// How often all coming shows are compared. A change of a cinema in this process is noticed immediately.
 const PERIOD: Duration = Duration::from_secs(15);
@@ -65,6 +67,7 @@ UPDATE hall_bookings b SET during = tstzrange(f.starts_at, f.until)
 pub struct Corrector {
     app: App,
     client: reqwest::Client,
+    cards: price_cards::Updater,
 }
 
 /// What a show needs of another region's cinema.
@@ -77,7 +80,7 @@ struct ForeignCinema {
 impl Corrector {
     pub fn new(app: App) -> anyhow::Result<Self> {
         let client = reqwest::Client::builder().timeout(PATIENCE).connect_timeout(PATIENCE).build()?;
-        Ok(Self { app, client })
+        Ok(Self { app, client, cards: price_cards::Updater::default() })
     }
 
     /// Runs until `stop` is cancelled. One process of a region does the work.
@@ -97,8 +100,8 @@ impl Corrector {
         }
     }
 
-    /// Corrects the shows that this region owns, and fits the bookings of its halls.
-    pub(super) async fn pass(&self) -> anyhow::Result<()> {
+    /// Corrects the shows that this region owns, fits the bookings of its halls, and applies price cards.
+    pub(crate) async fn pass(&self) -> anyhow::Result<()> {
         let rows = self.app.pool.get().await?.query(OUTDATED, &[&MOST]).await?;
         let mut outdated: Vec<(ShowId, CorrectableFacts)> = Vec::with_capacity(rows.len());
         for row in &rows {
@@ -111,7 +114,8 @@ impl Corrector {
             .await;
         let client = self.app.pool.get().await?;
         client.execute(FIT_BOOKINGS, &[&TURNAROUND.as_secs_f64()]).await?;
-        Ok(())
+        drop(client);
+        self.cards.pass(&self.app, &self.client).await
     }
 
     async fn correct(&self, show: ShowId, facts: CorrectableFacts) {
@@ -127,9 +131,7 @@ impl Corrector {
     /// The shows that this region took over from others, and whose cinema has other data by now. A region that cannot be
     /// reached is left out.
     async fn outdated_of_other_regions(&self) -> anyhow::Result<Vec<(ShowId, CorrectableFacts)>> {
-        let owned = self.app.view.owned_by(self.app.region()).into_iter();
-        let shows: Vec<Uuid> =
-            owned.filter(|(show, _)| !show.is_home(self.app.region())).map(|(show, _)| show.0).collect();
+        let shows = taken_over(&self.app);
         if shows.is_empty() {
             return Ok(Vec::new());
         }
@@ -140,7 +142,8 @@ impl Corrector {
         }
         let mut outdated = Vec::new();
         for (id, shows) in by_cinema {
-            let Some(cinema) = self.foreign_cinema(id).await else { continue };
+            let cinema: Option<ForeignCinema> = read_from_home(&self.app, &self.client, id, "").await;
+            let Some(cinema) = cinema else { continue };
             for row in shows {
                 let present: (&str, &str) = (row.try_get("cinema_name")?, row.try_get("time_zone")?);
                 if present != (cinema.name.as_str(), cinema.time_zone.as_str()) {
@@ -155,18 +158,30 @@ impl Corrector {
         }
         Ok(outdated)
     }
+}
 
-    /// Reads a cinema from its home region by the public API. `None` if that region cannot be reached.
-    async fn foreign_cinema(&self, id: CinemaId) -> Option<ForeignCinema> {
-        let session = self.app.view.sessions().into_iter().find(|session| id.is_home(&session.region))?;
-        let url = format!("{}/v1/cinemas/{id}", session.http_url.trim_end_matches('/'));
-        let read = async { self.client.get(url).send().await?.error_for_status()?.json().await };
-        match read.await {
-            Ok(cinema) => Some(cinema),
-            Err(error) => {
-                tracing::warn!(%error, cinema = %id, "cannot read a cinema of another region");
-                None
-            }
+/// The shows that this region owns although their cinema is in another one.
+pub(crate) fn taken_over(app: &App) -> Vec<Uuid> {
+    let owned = app.view.owned_by(app.region()).into_iter();
+    owned.filter(|(show, _)| !show.is_home(app.region())).map(|(show, _)| show.0).collect()
+}
+
+/// Reads a cinema, or the resource `below` it, from its home region by the public API. `None` if that region cannot be
+/// reached.
+pub(crate) async fn read_from_home<T: DeserializeOwned>(
+    app: &App,
+    client: &reqwest::Client,
+    id: CinemaId,
+    below: &str,
+) -> Option<T> {
+    let session = app.view.sessions().into_iter().find(|session| id.is_home(&session.region))?;
+    let url = format!("{}/v1/cinemas/{id}{below}", session.http_url.trim_end_matches('/'));
+    let read = async { client.get(url).send().await?.error_for_status()?.json().await };
+    match read.await {
+        Ok(found) => Some(found),
+        Err(error) => {
+            tracing::warn!(%error, cinema = %id, "cannot read a cinema of another region");
+            None
         }
     }
 }

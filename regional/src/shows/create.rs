@@ -7,14 +7,19 @@ use common::{Amount, Currency, FieldError, HallId, MovieId, Problem, ShowId, Use
 use engine::leaders::ShowHandle;
 use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
-use show::{CommandRecord, Created, Event, PlanRow, PlanSeat, PriceLine, RefundTier, SeatType};
+use show::{
+    CommandRecord, Created, Event, PlanRow, PlanSeat, PriceLine, RefundTier, SeatType, ShowFormat, Terms,
+    select_prices,
+};
 use utoipa::ToSchema;
 
 use super::booking;
-use crate::app::App;
+use super::view::screening;
+use crate::app::{App, db_failed};
 use crate::commands::RequestOrigin;
 use crate::halls::{self, HallForShow};
 use crate::movies;
+use crate::price_cards::{self, PriceCard};
 
 /// The runtime assumed for films of unknown length.
 const USUAL_RUNTIME_MIN: i32 = 120;
@@ -46,9 +51,11 @@ pub struct NewShow {
     /// The default is an immediate start of the sale.
     #[schema(value_type = Option<String>, format = DateTime)]
     pub on_sale_at: Option<Timestamp>,
-    /// Needs at least one price for each seat type of the hall.
+    /// The default is `2d`.
+    pub format: Option<ShowFormat>,
+    /// Needs at least one price for each seat type of the hall. Without it, the prices follow the cinema's price card.
     #[schema(min_items = 1, max_items = 100)]
-    pub prices: Vec<NewPrice>,
+    pub prices: Option<Vec<NewPrice>>,
     #[schema(minimum = 1, maximum = 1000)]
     pub max_seats_per_customer: Option<u32>,
     /// Whether customers are prevented from leaving a single free seat between taken ones.
@@ -82,9 +89,13 @@ pub async fn create(
     let movie = movies::find(app, new.movie_id).await?;
     let movie = movie.ok_or_else(|| Problem::invalid("movie_id", "there is no such movie"))?;
     let now = Timestamp::now();
-    let prices = check(&new, &hall, now)?;
+    let card = price_cards::get(&app.db().await?, hall.cinema_id).await.map_err(db_failed)?;
+    // After a change of the cinema's currency, the card's amounts are wrong until a manager replaces it.
+    let card = card.filter(|card| card.currency == hall.currency);
+    let prices = check(&new, &hall, card.as_ref(), now)?;
     let id = ShowId::new(app.region());
-    let facts = facts(app, id, &new, hall, movie, prices);
+    let terms = card.and_then(|card| card.terms.stored());
+    let facts = facts(app, id, &new, hall, movie, prices, terms);
 
     booking::book(app, id, facts.hall, facts.starts_at, facts.ends_at(facts.starts_at)).await?;
     let registered = app.registry.create_show(id, app.region()).await;
@@ -109,7 +120,12 @@ pub async fn create(
 }
 
 /// The prices in the cinema's currency, or every invalid field.
-fn check(new: &NewShow, hall: &HallForShow, now: Timestamp) -> Result<Vec<PriceLine>, Problem> {
+fn check(
+    new: &NewShow,
+    hall: &HallForShow,
+    card: Option<&PriceCard>,
+    now: Timestamp,
+) -> Result<Vec<PriceLine>, Problem> {
     let mut faults = Vec::new();
     let mut fault = |field: String, message: String| faults.push(FieldError { field, message });
     if new.starts_at <= now {
@@ -121,7 +137,14 @@ fn check(new: &NewShow, hall: &HallForShow, now: Timestamp) -> Result<Vec<PriceL
     check_seat_limit(new.max_seats_per_customer, &mut fault);
     let in_hall: BTreeSet<SeatType> =
         hall.layout.rows.iter().flat_map(|row| row.seats.iter().map(|seat| seat.kind)).collect();
-    let lines = check_prices(&new.prices, hall.currency, &in_hall, &mut fault);
+    let screening = screening(new.starts_at, &hall.time_zone, new.format.unwrap_or_default());
+    let lines = match &new.prices {
+        Some(prices) => check_prices(prices, hall.currency, &in_hall, &mut fault),
+        None => card.and_then(|card| select_prices(&card.rules, screening, &in_hall)).unwrap_or_else(|| {
+            fault("prices".into(), "no rule of the cinema's price card matches this show".into());
+            Vec::new()
+        }),
+    };
     common::http::reject_invalid_fields(faults)?;
     Ok(lines)
 }
@@ -146,7 +169,7 @@ pub(super) fn check_seat_limit(limit: Option<u32>, fault: &mut impl FnMut(String
 }
 
 /// The price list of a show that sells in `currency`, for a hall with these types of seats. Reports invalid fields.
-pub(super) fn check_prices(
+pub(crate) fn check_prices(
     prices: &[NewPrice],
     currency: Currency,
     in_hall: &BTreeSet<SeatType>,
@@ -192,6 +215,7 @@ fn facts(
     hall: HallForShow,
     movie: Movie,
     prices: Vec<PriceLine>,
+    terms: Option<Box<Terms>>,
 ) -> Created {
     let row = |row: &halls::layout::LayoutRow| {
         let y = row.seats.first().map(|seat| seat.spot().y);
@@ -220,6 +244,8 @@ fn facts(
         currency: hall.currency,
         starts_at: new.starts_at,
         on_sale_at: new.on_sale_at,
+        format: new.format.unwrap_or_default(),
+        prices_from_card: new.prices.is_none(),
         rows: hall.layout.rows.iter().map(row).collect(),
         prices,
         max_seats_per_customer: new.max_seats_per_customer,
@@ -227,6 +253,6 @@ fn facts(
         re_entry: new.re_entry.unwrap_or(false),
         refund_tiers: REFUND_TIERS.to_vec(),
         hold_secs: app.config.hold_secs,
-        terms: None,
+        terms,
     }
 }

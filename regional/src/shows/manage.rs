@@ -150,6 +150,9 @@ pub struct ShowPatch {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(min_items = 1, max_items = 100)]
     prices: Option<Vec<NewPrice>>,
+    /// With `true`, the show gets the prices of the cinema's price card within seconds. `prices` implies `false`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    prices_from_card: Option<bool>,
     /// For reservations from now on. `null` removes the limit.
     #[serde(default, deserialize_with = "present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<u32>, minimum = 1, maximum = 1000)]
@@ -196,7 +199,7 @@ pub async fn change(
     let request = request?;
     let CommandOutcome { handle, .. } = send_command(&app, id, request).await?;
     keep_one_booking(&app, &handle).await;
-    // The hall may have room now for another show whose film became longer.
+    // The hall may have room now for another show whose film became longer, and another price rule may apply.
     app.corrections_due.notify_one();
     let view = handle.read(ShowView::of);
     Ok(with_show_headers(&handle, Json(view)))
@@ -214,6 +217,9 @@ fn check(handle: &ShowHandle, body: &ShowPatch) -> Result<ChangeShow, Problem> {
     let mut fault = |field: String, message: String| faults.push(FieldError { field, message });
     check_on_sale_at(on_sale_at, starts_at, &mut fault);
     check_seat_limit(body.max_seats_per_customer.flatten(), &mut fault);
+    if body.prices.is_some() && body.prices_from_card == Some(true) {
+        fault("prices_from_card".into(), "cannot be combined with `prices`".into());
+    }
     let prices = body.prices.as_ref().map(|prices| {
         let (currency, in_hall) = handle.read(|show| {
             let kinds = show.plan.places().map(|place| place.kind);
@@ -226,6 +232,8 @@ fn check(handle: &ShowHandle, body: &ShowPatch) -> Result<ChangeShow, Problem> {
         starts_at: body.starts_at,
         on_sale_at: body.on_sale_at,
         prices,
+        card_prices: None,
+        prices_from_card: body.prices_from_card,
         max_seats_per_customer: body.max_seats_per_customer,
         terms: None,
     })

@@ -6,7 +6,7 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp, Zoned};
 use serde::Serialize;
-use show::{SeatType, Show, ShowStatus, Terms};
+use show::{Screening, SeatType, Show, ShowFormat, ShowStatus, Terms};
 use utoipa::ToSchema;
 
 /// The time that a hall stays booked after the film, for the audience to leave and for cleaning.
@@ -39,6 +39,9 @@ pub struct ShowView {
     #[schema(example = "Europe/Berlin")]
     pub time_zone: String,
     pub on_sale_at: Option<Timestamp>,
+    pub format: ShowFormat,
+    /// Whether `prices` follow the cinema's price card. Otherwise they were set by hand.
+    pub prices_from_card: bool,
     pub status: ShowStatus,
     pub prices: Vec<PriceView>,
     /// Tax, categories, fees, and food and drink. Absent if the show has none.
@@ -73,11 +76,19 @@ pub fn local_text(at: Timestamp, zone: &str) -> String {
 
 /// Uses the cinema's local clock: on days when the clocks change, six o'clock is not six hours after midnight.
 pub fn business_date(at: Timestamp, zone: &str) -> String {
-    let local = local(at, zone);
+    business_day(&local(at, zone)).to_string()
+}
+
+fn business_day(local: &Zoned) -> Date {
     let date = local.date();
     let evening_before = local.hour() < BUSINESS_DAY_BEGINS_HOUR;
-    let date = if evening_before { date.yesterday().unwrap_or(date) } else { date };
-    date.to_string()
+    if evening_before { date.yesterday().unwrap_or(date) } else { date }
+}
+
+/// What the rules of a price card select a show by.
+pub fn screening(starts_at: Timestamp, zone: &str, format: ShowFormat) -> Screening {
+    let local = local(starts_at, zone);
+    Screening { business_day: business_day(&local), time: local.time(), format }
 }
 
 /// The first instant of a business day.
@@ -107,6 +118,8 @@ impl ShowView {
             business_date: business_date(show.starts_at, &facts.time_zone),
             time_zone: facts.time_zone.clone(),
             on_sale_at: show.on_sale_at,
+            format: facts.format,
+            prices_from_card: facts.prices_from_card,
             status: show.status,
             prices: facts
                 .prices

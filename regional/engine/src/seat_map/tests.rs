@@ -291,7 +291,7 @@ async fn a_price_change_replaces_the_map_and_resets_watchers() {
     let mut prices = show.plan.facts.prices.clone();
     prices[0].amount += 100;
     let events = vec![
-        ShowEvent::PricesChanged { prices, was: Vec::new() },
+        ShowEvent::PricesChanged { prices, was: Vec::new(), from_card: false },
         ShowEvent::Blocked { seats: vec![2], reason: "x".into() },
     ];
     let group = CommandRecord { at: Timestamp::now(), by: None, key: None, trace: None, from: None, events };

@@ -313,3 +313,19 @@ fn a_corrected_address_replaces_the_old_one() {
         Refusal::WrongState("the reservation has no address")
     );
 }
+
+/// The card's prices may have been computed before a manager changed the show.
+#[test]
+fn the_prices_of_a_card_do_not_replace_those_set_by_hand() {
+    let list = |amount| vec![PriceLine { seat_type: SeatType::Standard, category: "adult".into(), amount }];
+    let card =
+        |amount| Command::ChangeShow(ChangeShow { card_prices: Some(list(amount)), ..ChangeShow::default() });
+    let follow = Command::ChangeShow(ChangeShow { prices_from_card: Some(true), ..ChangeShow::default() });
+    let mut stage = Stage::of(Created { prices_from_card: true, ..facts() });
+    for (command, amount) in
+        [(card(7), 7), (terms(Some(list(7)), None), 7), (card(8), 7), (follow, 7), (card(9), 9)]
+    {
+        stage.execute(command);
+        assert_eq!(stage.show.plan.facts.prices, list(amount));
+    }
+}

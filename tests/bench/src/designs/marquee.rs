@@ -206,6 +206,8 @@ pub(super) fn facts(region: &RegionName, seats: u32) -> Created {
         time_zone: "Europe/Berlin".into(),
         currency: "EUR".parse().expect("a currency"),
         starts_at: Timestamp::now() + SignedDuration::from_hours(48),
+        format: show::ShowFormat::TwoD,
+        prices_from_card: false,
         on_sale_at: None,
         rows: (0..seats.div_ceil(ROW)).map(row).collect(),
         prices: vec![PriceLine { seat_type: SeatType::Standard, category: "adult".into(), amount: 1_000 }],
