@@ -107,6 +107,7 @@ pub struct Parts {
     pub previous_in_mail: String,
     pub previous_in_message: String,
     pub more_seats: String,
+    pub total: String,
     pub tickets_link: String,
     pub tickets_in_account: String,
     pub tickets_at_cinema: String,

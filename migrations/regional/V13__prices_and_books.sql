@@ -26,3 +26,6 @@ CREATE TABLE price_cards (cinema_id uuid PRIMARY KEY REFERENCES cinemas (id), ca
 
 -- Shows have the fields `format` and `prices_from_card`. This brings existing rows up to date.
 UPDATE shows SET view = view || '{"format": "2d", "prices_from_card": false}' WHERE NOT view ? 'format';
+
+-- The total of an order with its currency, for the confirmation mail.
+ALTER TABLE notice_outbox ADD COLUMN total text NOT NULL DEFAULT '';

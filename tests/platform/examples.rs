@@ -138,6 +138,7 @@ async fn sell(examples: &mut Examples, world: &World, admin: &Client, show: &str
     let customer = world.customer(REGION).await.client;
     let unpaid = text(&examples.send(&customer, "create_reservation", show, &[]).await, "id");
     examples.send(&customer, "change_reservation", &unpaid, &[]).await;
+    examples.send(&customer, "change_items", &unpaid, &[]).await;
     examples.send(&customer, "cancel_reservation", &unpaid, &[]).await;
 
     let for_guest = json!({"seats": [{"seat": "A1"}], "guest": true});

@@ -43,6 +43,10 @@ pub fn mail(texts: &'static Texts, valid: &ValidNotice<'_>, link_url: &str) -> S
     let notice = valid.notice;
     let line = |text: &str| truncate(text, MAX_MAIL_LINE_CHARS);
     let reference = line(&notice.reference);
+    let total = match notice.total.as_str() {
+        "" => String::new(),
+        total => fill(&texts.parts.total, &[("amount", &line(total))]),
+    };
     let tickets = match (link_url.trim_end_matches('/'), valid.reservation, valid.user()) {
         // Without an account there is no page with the tickets; the cinema has them.
         (_, _, None) => fill(&texts.parts.tickets_at_cinema, &[("reference", &reference)]),
@@ -61,6 +65,7 @@ pub fn mail(texts: &'static Texts, valid: &ValidNotice<'_>, link_url: &str) -> S
         ("previous", previous_time(texts, notice, &texts.parts.previous_in_mail)),
         ("reference", reference),
         ("tickets", tickets),
+        ("total", total),
     ];
     fill_all(&of_kind(texts, valid.kind).body, &values)
 }
@@ -126,6 +131,7 @@ mod tests {
             cinema: "Lichtburg".into(),
             seats: vec!["A1".into(), "A2".into()],
             was_seats: vec!["F7".into()],
+            total: "21.90 EUR".into(),
             ..Notice::default()
         }
     }
@@ -183,6 +189,7 @@ mod tests {
                 format!("\nhttps://tickets.example/account/tickets?reservation={}\n", notice.reservation_id);
             assert_eq!(text.contains(&link), kind != Kind::ShowCanceled, "{text}");
             assert_eq!(text.contains("2027-02-28 18:00"), kind == Kind::ShowRescheduled, "{text}");
+            assert_eq!(text.contains("\nTotal: 21.90 EUR\n"), kind == Kind::OrderConfirmed, "{text}");
             assert_eq!(text.contains("F7"), kind == Kind::SeatsMoved, "{text}");
             assert!(!mail(english(), &valid, "").contains("http"));
             let guest =

@@ -4,6 +4,8 @@
 //! Invariant: it shares no code with [`Show::apply`], so that a defect there cannot hide itself. At the end
 //! both results are compared.
 
+mod orders;
+
 use std::collections::{BTreeMap, HashMap};
 
 use common::{PaymentId, RefundId, ReservationId, TicketId};
@@ -89,6 +91,7 @@ enum BackState {
 pub struct Ledger {
     seats_of_hall: u32,
     canceled: bool,
+    orders: orders::Orders,
     holders: BTreeMap<u32, Holder>,
     bookings: BTreeMap<ReservationId, Booking>,
     charges: BTreeMap<PaymentId, Charge>,
@@ -112,6 +115,7 @@ impl Ledger {
                 }
             }
             for event in &group.events {
+                self.order_event(event);
                 self.event(event);
             }
         }
@@ -150,6 +154,8 @@ impl Ledger {
                 ));
             }
         }
+        let of_orders = self.check_orders(show);
+        self.found.extend(of_orders);
         for (seat, state) in (0..).zip(show.seat_states()) {
             let holder = match state {
                 SeatState::Free => None,
@@ -415,16 +421,14 @@ impl Ledger {
         self.booking(id).payments.push(payment);
         self.booking(id).had_tickets = true;
         let amount = self.kept(&self.bookings[&id]);
+        let price = self.total(id);
         let booking = self.booking(id);
-        let (price, seats) = (
-            booking.seats.values().fold(0, |sum: i64, price| sum.saturating_add(*price)),
-            booking.seats.len(),
-        );
+        let seats = booking.seats.len();
         if let Some(before) = booking.paid_by.replace(payment) {
             self.wrong(Fault::Payment, format!("{id} is paid by {before} and by {payment}"));
         }
         if price != amount {
-            self.wrong(Fault::Payment, format!("{payment} charged {amount} for seats that cost {price}"));
+            self.wrong(Fault::Payment, format!("{payment} charged {amount} for an order that costs {price}"));
         }
         if tickets.len() != seats {
             self.wrong(Fault::Ticket, format!("{payment}: {} tickets for {seats} seats", tickets.len()));

@@ -51,6 +51,8 @@ pub struct Notice {
     pub seats: Vec<String>,
     /// The seats that were replaced, if staff moved the customer.
     pub was_seats: Vec<String>,
+    /// The total of the order, such as `12.50 EUR`.
+    pub total: String,
     /// The account that placed the order, if it has no price. Anyone can place such an order for any address, so
     /// `global` limits the mails.
     pub free_order_by: Option<UserId>,
@@ -198,5 +200,6 @@ fn notice(
         cinema: facts.cinema_name.clone(),
         seats,
         was_seats: Vec::new(),
+        total: format!("{} {}", show.plan.money(reservation.total_minor()).decimal(), facts.currency),
     })
 }

@@ -87,6 +87,7 @@ fn read(app: &App, row: &tokio_postgres::Row) -> anyhow::Result<Option<Notice>> 
         cinema: row.get("cinema"),
         seats: row.get("seats"),
         was_seats: row.get("was_seats"),
+        total: row.get("total"),
         reservation_id: reservation.to_owned(),
         was_starts_at_local: row.get::<_, Option<String>>("was_starts_at").unwrap_or_default(),
         address,

@@ -14,6 +14,8 @@ pub(crate) mod filter;
 mod http;
 mod items;
 pub(crate) mod list;
+#[cfg(test)]
+mod order_tests;
 pub(crate) mod receipts;
 pub mod requests;
 #[cfg(test)]

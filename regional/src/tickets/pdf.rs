@@ -97,7 +97,9 @@ fn write(
     let show = &ticket.show;
     let plain = |size| Style { size, bold: false, max_lines: 1 };
     let bold = |size, max_lines| Style { size, bold: true, max_lines };
-    let category = texts.categories.get(&ticket.category).unwrap_or(&ticket.category);
+    let category =
+        ticket.category_label.as_ref().or(texts.categories.get(&ticket.category)).unwrap_or(&ticket.category);
+    let proof = ticket.proof.clone().unwrap_or_default();
     let booking = texts.booking.replace("{reference}", &ticket.reference);
     let mut column = Column { left: MARGIN, top: HEIGHT - MARGIN, width: WIDTH - 2.0 * MARGIN };
     for (style, text) in [
@@ -107,6 +109,7 @@ fn write(
         (plain(13.0), &format!("{}, {}", local_time(&show.starts_at_local, &texts.time), show.hall_name)),
         (bold(20.0, 1), &texts.seat.replace("{seat}", &ticket.seat)),
         (plain(11.0), &format!("{category}. {booking}")),
+        (plain(8.0), &proof),
     ] {
         if !text.is_empty() {
             column.top = typesetter.draw(content, fonts, text, style, column);

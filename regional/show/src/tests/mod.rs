@@ -3,6 +3,7 @@
 mod corrections;
 mod limits;
 mod model;
+mod orders;
 #[path = "../../../pure.rs"]
 mod pure;
 mod refusals;

@@ -131,6 +131,28 @@ fn scans_in_format_1_still_fold() {
     }
 }
 
+/// An order under terms of sale. Its receipts are derived, and must stay the same in every release.
+const FORMAT_1_TERMS: &str = include_str!("format_1_terms.jsonl");
+
+#[test]
+fn terms_in_format_1_still_fold_to_the_same_receipts() {
+    let show = folded(FORMAT_1_TERMS);
+    let mut lines = Vec::new();
+    for receipt in show.receipts_of(&show.reservations.values().next().unwrap()) {
+        lines.extend(
+            receipt.breakdown.lines.iter().map(|l| (receipt.number, l.kind, l.discount, l.gross, l.tax)),
+        );
+    }
+    let issued = [
+        (1, LineKind::Ticket, 300, 1_284, 84),
+        (1, LineKind::Item, 0, 464, 74),
+        (1, LineKind::Fee, 0, 60, 10),
+        (2, LineKind::Ticket, -300, -1_284, -84),
+        (2, LineKind::CancellationFee, 0, 642, 42),
+    ];
+    assert_eq!(lines, issued);
+}
+
 /// A payment at a provider that chooses its own ids.
 const FORMAT_1_PROVIDER: &str = include_str!("format_1_provider.jsonl");
 
@@ -173,12 +195,22 @@ fn the_sample_has_every_kind_of_event() {
         "show_canceled",
         "facts_corrected",
         "prices_changed",
+        "terms_changed",
+        "items_changed",
+        "items_handed_out",
         "seat_limit_changed",
         "seats_moved",
         "confirmation_requested",
     ] {
         let written = format!(r#""e":"{kind}""#);
-        let samples = [FORMAT_1, FORMAT_1_GRACE, FORMAT_1_CORRECTIONS, FORMAT_1_OWED, FORMAT_1_PROVIDER];
+        let samples = [
+            FORMAT_1,
+            FORMAT_1_GRACE,
+            FORMAT_1_CORRECTIONS,
+            FORMAT_1_OWED,
+            FORMAT_1_TERMS,
+            FORMAT_1_PROVIDER,
+        ];
         assert!(samples.iter().any(|sample| sample.contains(&written)), "{kind}");
     }
 }

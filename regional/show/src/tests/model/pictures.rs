@@ -84,7 +84,7 @@ pub fn of_model(slow: &Slow) -> Picture {
     let seen = |b: &super::slow::Booking| Seen {
         status: b.status,
         seats: b.seats.clone(),
-        total: (if b.seats.is_empty() { &b.lost } else { &b.seats }).iter().map(|line| line.2).sum(),
+        total: b.total(),
         expires_at: b.expires_at,
         waived: b.waived.clone(),
         tickets: b.tickets.iter().map(|t| (t.seat.clone(), t.status, t.is_inside())).collect(),
@@ -109,7 +109,7 @@ pub fn of_model(slow: &Slow) -> Picture {
 pub fn whole(show: &Show) -> String {
     format!(
         "{:?}\n{:?}\n{:?}\n{:?}\n{:?}\n{:?}\n{:?}\n{:?}\n{:?}\n{:?}",
-        &show.plan.facts,
+        (&show.plan.facts, &show.terms, &show.series),
         (show.status, show.starts_at, show.on_sale_at, show.seq, show.last_at),
         (&show.seats, &show.more_categories),
         show.reservations,

@@ -1,9 +1,12 @@
 //! The model. It uses names instead of indices and lists instead of indexes, and computes every number anew, so that
 //! it is slow but obvious. It shares only the vocabulary with the core: commands, refusals and statuses.
 
+mod orders;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::*;
+use orders::Extras;
 
 /// Name, category, price.
 pub type Line = (String, String, i64);
@@ -26,6 +29,7 @@ pub struct Booking {
     pub waived: Vec<Rule>,
     pub tickets: Vec<Pass>,
     times_moved: usize,
+    extras: Extras,
 }
 
 /// A ticket.
@@ -252,7 +256,7 @@ impl Slow {
 
     /// Negative if partial payments exceed the price.
     fn missing(&self, id: ReservationId) -> i64 {
-        self.bookings[&id].seats.iter().map(|line| line.2).sum::<i64>() - self.balance(id)
+        self.bookings[&id].extras.total(&self.bookings[&id].seats) - self.balance(id)
     }
 
     fn amount_of(&self, start: &StartPayment) -> i64 {
@@ -411,6 +415,12 @@ impl Slow {
                     }
                 }
             }
+            Command::ChangeItems { reservation, items } => {
+                self.against_items(*reservation, items, now, &mut reasons)
+            }
+            Command::HandOutItems { reservation } => {
+                self.against_handing_out(*reservation, request, &mut reasons)
+            }
             Command::ExpireDue => reasons.already = self.overdue(now).is_empty(),
             Command::Block { seats, .. } => {
                 if self.canceled {
@@ -445,6 +455,7 @@ impl Slow {
                 }
                 reasons.already = change.starts_at.is_none_or(|at| at == self.starts_at)
                     && change.on_sale_at.is_none_or(|at| at == self.on_sale_at)
+                    && change.terms.as_ref().is_none_or(|terms| *terms == self.facts.terms)
                     && change.prices.as_ref().is_none_or(|prices| *prices == self.facts.prices)
                     && change.max_seats_per_customer.is_none_or(|n| n == self.facts.max_seats_per_customer);
             }
@@ -534,6 +545,7 @@ impl Slow {
                 }
             }
         }
+        self.against_categories(&lines, own, reasons);
         Some(lines).filter(|lines| lines.len() == wanted.len())
     }
 
@@ -1074,6 +1086,7 @@ impl Slow {
                     waived,
                     tickets: Vec::new(),
                     times_moved: 0,
+                    extras: Extras::new(&self.facts, reserve),
                 };
                 self.bookings.insert(reserve.id, booking);
             }
@@ -1119,11 +1132,11 @@ impl Slow {
                 let id = cancel.reservation;
                 let goes = |line: &&Line| cancel.seats.as_ref().is_none_or(|names| names.contains(&line.0));
                 let lines: Vec<Line> = self.bookings[&id].seats.iter().filter(goes).cloned().collect();
-                let price: i64 = lines.iter().map(|line| line.2).sum();
+                let (price, tickets) = self.takes_back(id, &lines, is_staff(request, self));
                 if self.bookings[&id].status == ReservationStatus::Paid && !self.paid_by(id).is_empty() {
                     let price = price.min(self.balance(id));
                     let percent = if is_staff(request, self) { Some(100) } else { self.percent(now) };
-                    let kept = price * (100 - percent.ok_or("no tier")?) / 100;
+                    let kept = tickets.min(price) * (100 - percent.ok_or("no tier")?) / 100;
                     self.refunds_to(id, price - kept, events)?;
                 } else if lines.len() == self.bookings[&id].seats.len() {
                     self.refunds_to(id, self.balance(id), events)?;
@@ -1193,6 +1206,10 @@ impl Slow {
                     }
                 }
             }
+            Command::ChangeItems { reservation, items } => {
+                self.booking(*reservation).extras.items.clone_from(items)
+            }
+            Command::HandOutItems { reservation } => self.booking(*reservation).extras.is_handed_out = true,
             Command::ExpireDue => {
                 for id in self.overdue(now) {
                     self.refunds_to(id, self.balance(id), events)?;
@@ -1220,6 +1237,9 @@ impl Slow {
             Command::ChangeShow(change) => {
                 self.starts_at = change.starts_at.unwrap_or(self.starts_at);
                 self.on_sale_at = change.on_sale_at.unwrap_or(self.on_sale_at);
+                if let Some(terms) = &change.terms {
+                    self.facts.terms.clone_from(terms);
+                }
                 if let Some(prices) = &change.prices {
                     self.facts.prices.clone_from(prices);
                 }
@@ -1362,7 +1382,6 @@ impl Slow {
                 let others = self.payments_of(of);
                 let alone = others.iter().all(|(other, p)| *other == id || p.money != Money::Open);
                 let booking = &self.bookings[&of];
-                let total = |lines: &[Line]| lines.iter().map(|line| line.2).sum::<i64>();
                 let free = |line: &Line| self.seats[&line.0].status == SeatStatus::Free;
                 let to_come = !self.canceled && now < self.starts_at;
                 if alone
@@ -1373,7 +1392,7 @@ impl Slow {
                 } else if alone
                     && before == Money::Failed
                     && booking.status == ReservationStatus::Expired
-                    && total(&booking.lost) == amount
+                    && booking.total() == amount
                     && to_come
                     && booking.lost.iter().all(free)
                 {
@@ -1419,8 +1438,10 @@ impl Slow {
     fn cancels_the_rest(&mut self, limit: usize, events: &[Event], now: Timestamp) -> Result<(), String> {
         let left: Vec<ReservationId> = self.left().into_iter().take(limit).collect();
         for id in left {
-            self.refunds_to(id, self.balance(id), events)?;
             let lines = self.bookings[&id].seats.clone();
+            let (price, _) = self.takes_back(id, &lines, true);
+            let (balance, eaten) = (self.balance(id), self.bookings[&id].extras.total(&[]));
+            self.refunds_to(id, price.min(balance).max(balance - eaten), events)?;
             self.gives_up(id, &lines, now);
         }
         Ok(())

@@ -13,6 +13,8 @@ pub struct Facts {
     pub re_entry: bool,
     /// Seats may be free of charge.
     pub free: bool,
+    /// See [`terms_of_sale`].
+    pub terms: u8,
 }
 
 impl Facts {
@@ -34,6 +36,7 @@ impl Facts {
         facts.max_seats_per_customer = self.limit;
         facts.single_gap_rule = self.single_gap_rule;
         facts.re_entry = self.re_entry;
+        facts.terms = terms_of_sale(self.terms);
         if self.free {
             facts.prices.iter_mut().for_each(|price| price.amount = 0);
         }
@@ -65,6 +68,13 @@ pub enum Step {
         which: u16,
         seats: Vec<u8>,
         staff: bool,
+    },
+    Items {
+        which: u16,
+        quantities: [u32; 2],
+    },
+    HandOut {
+        which: u16,
     },
     Pay {
         which: u16,
@@ -121,7 +131,7 @@ pub enum Step {
         hours: u8,
         on_sale: u8,
     },
-    /// Other prices and another seat limit.
+    /// Other prices, terms of sale and seat limit.
     Terms {
         prices: Option<u8>,
         limit: u8,
@@ -150,8 +160,14 @@ pub enum Step {
 
 pub fn stories(steps: usize) -> impl Strategy<Value = (Facts, Vec<Step>)> {
     let limit = prop_oneof![Just(None), Just(Some(1)), Just(Some(3)), Just(Some(6))];
-    let facts = (limit, any::<bool>(), any::<bool>(), prop::bool::weighted(0.1)).prop_map(
-        |(limit, single_gap_rule, re_entry, free)| Facts { limit, single_gap_rule, re_entry, free },
+    let facts = (limit, any::<bool>(), any::<bool>(), prop::bool::weighted(0.1), 0..5_u8).prop_map(
+        |(limit, single_gap_rule, re_entry, free, terms)| Facts {
+            limit,
+            single_gap_rule,
+            re_entry,
+            free,
+            terms,
+        },
     );
     (facts, prop::collection::vec(step(), 1..steps))
 }
@@ -174,6 +190,8 @@ fn step() -> impl Strategy<Value = Step> {
         5 => (0..9_u8, 0..6_u8, 0..4_u8, staff())
             .prop_map(|(buyer, count, kind, staff)| Step::Best { buyer, count, kind, staff }),
         6 => (which(), seats(), staff()).prop_map(|(which, seats, staff)| Step::Change { which, seats, staff }),
+        4 => (which(), 0..3_u32, 0..3_u32).prop_map(|(which, a, b)| Step::Items { which, quantities: [a, b] }),
+        2 => which().prop_map(|which| Step::HandOut { which }),
         10 => (which(), prop::bool::weighted(0.2), prop::bool::weighted(0.95))
             .prop_map(|(which, cash, token)| Step::Pay { which, cash, token }),
         18 => (which(), 0..9_u8).prop_map(|(which, outcome)| Step::Settle { which, outcome }),
@@ -221,6 +239,16 @@ fn price_list(n: u8) -> Vec<PriceLine> {
         }
     }
     prices
+}
+
+/// None, or terms with included tax, with added tax, or with added tax and the other fee not refundable.
+fn terms_of_sale(n: u8) -> Option<Box<Terms>> {
+    let mut terms = Terms { prices_exclude_tax: n > 2, ..terms() };
+    if n > 3 {
+        terms.ticket_tax_ppm = 88_750;
+        terms.fees.iter_mut().for_each(|fee| fee.refundable = !fee.refundable);
+    }
+    terms.stored().filter(|_| n > 1)
 }
 
 /// The person with number `n`. Some have an account, some a contact, some both; others are staff.
@@ -299,6 +327,27 @@ impl Step {
                 by = caller(*which, reservation, stage);
                 let seats = names(seats).into_iter().map(|name| (name, None)).collect();
                 Command::ChangeSeats(ChangeSeats { reservation, seats, by_staff: *staff })
+            }
+            Self::Items { which, quantities } => {
+                let item = |(code, quantity): (&str, u32)| OrderedItem { code: code.into(), quantity };
+                let items = ["popcorn", "cola"].into_iter().zip(*quantities).map(item);
+                // One of the latest reservations, which are most likely unpaid.
+                let latest = stage.show.reservations.values().rev().nth(usize::from(which % 2)).map(|r| r.id);
+                Command::ChangeItems {
+                    reservation: latest.unwrap_or_else(|| reservation(*which, stage)),
+                    items: items.filter(|item| item.quantity > 0).collect(),
+                }
+            }
+            Self::HandOut { which } => {
+                let with_items = stage
+                    .show
+                    .reservations
+                    .values()
+                    .filter(|r| r.order.as_ref().is_some_and(|o| !o.items.is_empty()));
+                let with_items: Vec<ReservationId> = with_items.map(|r| r.id).collect();
+                let reservation = pick(*which, &with_items).unwrap_or_else(|| reservation(*which, stage));
+                by = caller(which / 3, reservation, stage);
+                Command::HandOutItems { reservation }
             }
             Self::Pay { which, cash, token } => {
                 let reservation = reservation(*which, stage);
@@ -389,6 +438,7 @@ impl Step {
             }),
             Self::Terms { prices, limit } => Command::ChangeShow(ChangeShow {
                 prices: prices.map(price_list),
+                terms: prices.map(terms_of_sale),
                 max_seats_per_customer: match limit {
                     0 => None,
                     1 => Some(None),
