@@ -310,14 +310,37 @@ show_bound_id!(/// A refund; also the provider's idempotency key.
     RefundId, "ref");
 show_bound_id!(/// The right of one person to a seat.
     TicketId, "tkt");
+show_bound_id!(/// A gift card or a voucher. Its journal is a book ([`CinemaId::book`]).
+    GiftCodeId, "gft");
+show_bound_id!(/// One use of a voucher in a show.
+    RedemptionId, "rdm");
 
-/// Extracts the show id from the text of an id that contains one (`shw_`, `rsv_`, `pay_`, `ref_`, `tkt_`).
+/// The first four bits of a book's id. As the time of a UUIDv7, they would mean a year after 10000.
+const BOOK_MARK: u8 = 0xf0;
+
+impl CinemaId {
+    /// The journal of the cinema's gift cards and vouchers. Any region can derive it, even if the home region is lost.
+    pub fn book(self) -> ShowId {
+        let mut bytes = self.to_bytes();
+        bytes[0] |= BOOK_MARK;
+        ShowId::from_bytes(bytes)
+    }
+}
+
+impl ShowId {
+    pub fn is_book(self) -> bool {
+        self.to_bytes()[0] >= BOOK_MARK
+    }
+}
+
+/// Extracts the show id from the text of an id that contains one (`shw_`, `rsv_`, `pay_`, `ref_`, `tkt_`, `gft_`).
 pub fn show_in(text: &str) -> Option<ShowId> {
     match text.split_once('_')?.0 {
         ShowId::PREFIX => text.parse().ok(),
         ReservationId::PREFIX => text.parse().ok().map(|id: ReservationId| id.show()),
         PaymentId::PREFIX => text.parse().ok().map(|id: PaymentId| id.show()),
         RefundId::PREFIX => text.parse().ok().map(|id: RefundId| id.show()),
+        GiftCodeId::PREFIX => text.parse().ok().map(|id: GiftCodeId| id.show()),
         TicketId::PREFIX => text.parse().ok().map(|id: TicketId| id.show()),
         _ => None,
     }

@@ -177,6 +177,18 @@ pub const ALL: &[ProblemCode] = &[
         "Ask an administrator for a role that allows it, or, for an order of your own, a colleague.",
     ),
     ProblemCode::new(
+        "gift-code-unusable",
+        &[404],
+        "The gift card or voucher is unknown, used up, blocked, not valid now, or of another cinema.",
+        "Check the code, or pay in another way.",
+    ),
+    ProblemCode::new(
+        "gift-codes-unavailable",
+        &[503],
+        "The journal of the cinema's gift cards and vouchers cannot be reached.",
+        "Repeat the request with the same key after `Retry-After` seconds, or pay in another way.",
+    ),
+    ProblemCode::new(
         "global-unavailable",
         &[503],
         "The global service, which stores accounts and films, cannot be reached. Nothing was done.",
@@ -579,6 +591,12 @@ pub const ALL: &[ProblemCode] = &[
         &[429],
         "Too many failed attempts, or too many messages requested, for this account or recipient.",
         "Wait `Retry-After` seconds.",
+    ),
+    ProblemCode::new(
+        "too-many-codes",
+        &[429],
+        "The account has entered ten unusable codes of gift cards or vouchers in a minute.",
+        "Check the code, and wait `Retry-After` seconds.",
     ),
     ProblemCode::new(
         "too-many-declines",

@@ -238,6 +238,9 @@ const TABLE: &[Route] = &[
     any("/v1/cinemas", Region).near(Near::AllRegions),
     any("/v1/cinemas/{id}", Home),
     any("/v1/cinemas/{id}/halls", Home),
+    // Any region reaches a book, also while the cinema's home region is lost.
+    any("/v1/cinemas/{id}/gift-codes/lookup", Region),
+    any("/v1/gift-codes/{id}/block", Show),
     any("/v1/cinemas/{id}/takings", Home).reads(Report),
     any("/v1/cinemas/{id}/{*rest}", Home),
     any("/v1/halls", Home),

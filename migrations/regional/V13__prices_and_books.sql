@@ -29,3 +29,8 @@ UPDATE shows SET view = view || '{"format": "2d", "prices_from_card": false}' WH
 
 -- The total of an order with its currency, for the confirmation mail.
 ALTER TABLE notice_outbox ADD COLUMN total text NOT NULL DEFAULT '';
+
+-- Books of gift cards and vouchers are never archived, so they must not keep a year's partition from being dropped.
+CREATE TABLE show_journal_books (LIKE show_journal INCLUDING ALL);
+ALTER TABLE show_journal ATTACH PARTITION show_journal_books
+    FOR VALUES FROM ('f0000000-0000-0000-0000-000000000000') TO (MAXVALUE);

@@ -44,6 +44,7 @@ pub struct Inner {
     pub ticket_keys: TicketKeys,
     pub origins: Origins,
     pub contacts: Contacts,
+    pub(crate) code_misses: crate::gift_codes::Misses,
     pub metrics: Metrics,
     /// Wakes the task that corrects shows after their cinema or their film has changed.
     pub corrections_due: Notify,
@@ -121,6 +122,7 @@ impl App {
             origins,
             contacts,
             metrics,
+            code_misses: Default::default(),
             corrections_due: Notify::new(),
             under_way: Mutex::default(),
         }))

@@ -81,7 +81,7 @@ impl CallerContext {
         Ok(CommandRequest { command, by: self.by, key, trace: self.trace.clone(), from: self.from.clone() })
     }
 
-    fn key(&self, key: &str, operation: &str, body: &impl Serialize) -> Result<KeyUse, Problem> {
+    pub fn key(&self, key: &str, operation: &str, body: &impl Serialize) -> Result<KeyUse, Problem> {
         // Keys are scoped to the caller: the same text from two callers is two keys.
         let caller = self.by.map_or_else(String::new, |by| by.to_string());
         let body = serde_json::to_vec(body).map_err(Problem::internal)?;
@@ -92,7 +92,7 @@ impl CallerContext {
     }
 }
 
-fn digest(parts: &[&[u8]]) -> [u8; 16] {
+pub fn digest(parts: &[&[u8]]) -> [u8; 16] {
     let mut hash = Sha256::new();
     for part in parts {
         hash.update((part.len() as u64).to_be_bytes());

@@ -17,6 +17,7 @@ use serde_json::Value;
 use tonic::Status;
 
 use crate::app::App;
+use crate::gift_codes::BookCall;
 
 /// The time limit of a call with all its attempts.
 const TIMEOUT: Duration = Duration::from_secs(6);
@@ -46,23 +47,9 @@ impl Handler for App {
     async fn handle(&self, body: Bytes) -> Result<Bytes, Status> {
         let envelope: Envelope<Value> = serde_json::from_slice(&body).map_err(invalid)?;
         match envelope.name.as_str() {
-            Exists::NAME => answer::<Exists>(self, envelope).await,
+            BookCall::NAME => answer::<BookCall>(self, envelope).await,
             name => Err(Status::unimplemented(name)),
         }
-    }
-}
-
-/// Fails with `NoShow` unless the journal exists.
-#[derive(Serialize, Deserialize)]
-pub struct Exists;
-
-#[tonic::async_trait]
-impl Call for Exists {
-    const NAME: &'static str = "exists";
-    type Reply = ();
-
-    async fn run(&self, app: &App, journal: ShowId) -> Result<(), LeaderError> {
-        app.engine.leaders.get(journal).await.map(drop)
     }
 }
 

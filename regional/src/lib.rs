@@ -14,6 +14,7 @@ pub mod config;
 mod contacts;
 mod document;
 pub mod forward;
+mod gift_codes;
 pub mod global_feed;
 pub mod halls;
 pub mod metrics;
@@ -70,7 +71,8 @@ fn api() -> (OpenApiRouter<App>, Vec<(&'static str, &'static str, Permission)>) 
         .merge(cinemas::routes())
         .merge(price_cards::routes())
         .merge(halls::routes())
-        .merge(shows::routes())
+        .merge(shows::routes().route_layer(axum::middleware::map_request(gift_codes::hide_books)))
+        .merge(gift_codes::routes())
         .merge(reservations::routes())
         .merge(payments::routes())
         .merge(tickets::routes())
@@ -82,6 +84,7 @@ fn api() -> (OpenApiRouter<App>, Vec<(&'static str, &'static str, Permission)>) 
         price_cards::PERMISSIONS,
         halls::PERMISSIONS,
         shows::PERMISSIONS,
+        gift_codes::PERMISSIONS,
         reservations::PERMISSIONS,
         payments::PERMISSIONS,
         tickets::PERMISSIONS,

@@ -65,6 +65,7 @@ const RULES: &[(&str, &str, &str)] = &[
     ("manager", "hall", "write"),
     ("manager", "show", "write"),
     ("manager", "report", "read"),
+    ("manager", "gift_code", "*"),
     ("customer", "reservation", "create"),
     ("partner", "reservation", "sell"),
     ("kiosk", "reservation", "sell"),

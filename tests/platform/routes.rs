@@ -170,6 +170,11 @@ async fn fill_ids(
         (_, p) if p.starts_with("/v1/reservations/") => fixtures.reservation.clone(),
         (_, p) if p.starts_with("/v1/payments/") => fixtures.payment.clone(),
         (_, p) if p.starts_with("/v1/tickets/") => fixtures.ticket.clone(),
+        (_, p) if p.starts_with("/v1/gift-codes/") => {
+            let path = format!("/v1/cinemas/{}/gift-cards", fixtures.show.cinema);
+            let card = json!({"amount": 1000, "paid_with": "free"});
+            text(&world.staff("admin", None).await.post_once(&path, card).await.ok(201), "id")
+        }
         (_, p) if p.starts_with("/v1/halls/") => fixtures.show.hall.clone(),
         (_, p) if p.starts_with("/v1/cinemas/") => fixtures.show.cinema.clone(),
         (_, p) if p.starts_with("/v1/movies/") => fixtures.show.movie.clone(),

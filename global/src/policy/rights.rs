@@ -16,6 +16,7 @@ const PERMISSIONS: &[(&str, &[&str])] = &[
     ("check_in", &["create"]),
     ("cinema", &["write"]),
     ("cluster", &["read"]),
+    ("gift_code", &["read", "issue", "block"]),
     ("hall", &["write"]),
     ("movie", &["write"]),
     ("ownership", &["read"]),

@@ -41,6 +41,11 @@ impl Show {
     fn begin(seq: u64, index: usize, group: &CommandRecord) -> Result<Option<Self>, String> {
         match group.events.as_slice() {
             [Event::Led { .. }] => Ok(None),
+            [Event::Book(opened)] => {
+                let facts =
+                    super::book::facts(opened, group.at).ok_or("an event before the book's opening")?;
+                Ok(Some(Self { seq, book: Some(Box::default()), ..Self::new(facts, group.at) }))
+            }
             [Event::Created(created), rest @ ..] => {
                 let mut show = Self::new((**created).clone(), group.at);
                 let rest = CommandRecord { events: rest.to_vec(), ..group.clone() };
@@ -65,6 +70,9 @@ impl Show {
         for event in &group.events {
             self.event(event, group).map_err(|why| format!("entry {seq}: {why}"))?;
             let changed = self.record_change(event, group.at.into());
+            if let Some(slot) = changed {
+                self.update_redemptions(slot, event, group.at);
+            }
             sold.extend(changed.filter(|slot| self.reservations[*slot].has_tickets()));
         }
         // After all events, so that one command results in one receipt for each reservation.
@@ -101,6 +109,8 @@ impl Show {
             payments: Slab::of(show),
             refunds: Slab::of(show),
             strays: BTreeSet::new(),
+            redemptions: BTreeMap::new(),
+            book: None,
             blocks: BTreeMap::new(),
             more_categories: Vec::new(),
             tickets: Index::default(),
@@ -120,6 +130,8 @@ impl Show {
                 Ok(())
             }
             Event::Created(_) => Err("created twice".into()),
+            Event::Book(event) => self.book.as_mut().ok_or("a show is no book")?.apply(event, group),
+            Event::Voucher(event) => self.apply_voucher(**event, group.at),
             Event::Reserved { reservation, seats, expires_at, .. } => {
                 if self.reservations.contains_key(reservation) {
                     return Err(format!("{reservation} is made twice"));

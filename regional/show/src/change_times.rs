@@ -16,6 +16,7 @@ impl Show {
         let reservation = match event {
             Event::Led { .. }
             | Event::Created(_)
+            | Event::Book(_)
             | Event::StrayReturned { .. }
             | Event::Blocked { .. }
             | Event::Unblocked { .. }
@@ -56,6 +57,7 @@ impl Show {
             Event::RefundCompleted { refund } | Event::RefundFailed { refund, .. } => {
                 self.record_refund_change(*refund, at)
             }
+            Event::Voucher(event) => event.discounted().and_then(|id| self.reservations.slot(&id)),
             Event::CheckedIn { ticket, .. } => self.ticket_place(*ticket).map(|(slot, _)| slot),
         };
         if let Some(slot) = reservation {

@@ -61,6 +61,8 @@ pub enum Command {
     UndoScan(UndoScan),
     /// Ends the reservations whose deadline has passed.
     ExpireDue,
+    Book(Box<crate::book::BookCommand>),
+    Voucher(crate::vouchers::VoucherCommand),
     Block {
         seats: Vec<String>,
         reason: String,

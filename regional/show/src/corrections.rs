@@ -77,11 +77,16 @@ pub(super) fn change_terms(show: &Show, command: &ChangeShow) -> Vec<Event> {
     events
 }
 
-/// The price that a reservation has for a seat which it keeps in the same category. Later price lists do not change it.
-pub(super) fn kept_price(show: &Show, own: Option<ReservationId>, seat: u32, category: &str) -> Option<i64> {
+/// Price and discount of a seat that a reservation keeps in the same category. Later price lists do not change them.
+pub(super) fn kept_price(
+    show: &Show,
+    own: Option<ReservationId>,
+    seat: u32,
+    category: &str,
+) -> Option<(i64, i64)> {
     let reservation = show.reservations.get(&own?)?;
     let line = reservation.value().seats.iter().find(|line| line.seat == seat)?;
-    (show.category(line.category) == category).then_some(line.amount)
+    (show.category(line.category) == category).then_some((line.amount, line.discount))
 }
 
 /// Replaces seats of a paid reservation by free ones. No money is charged or refunded, so customers can choose only seats

@@ -42,6 +42,12 @@ pub fn decide(show: &Show, request: &CommandRequest, now: Timestamp) -> Decision
     }
     let by = request.by;
     let decided = match &request.command {
+        Command::Book(command) => {
+            let event = show.book.as_ref().and_then(|book| book.decide(**command, now));
+            Ok(event.into_iter().map(|event| Event::Book(Box::new(event))).collect())
+        }
+        _ if show.book.is_some() => Err(Refusal::WrongState("this id does not belong to a show")),
+        Command::Voucher(command) => super::vouchers::decide(show, *command, now),
         Command::Reserve(command) => reserve(show, command, by, now),
         Command::ChangeSeats(command) => change_seats(show, command, by, now),
         Command::ChangeItems { reservation, items } => order::change_items(show, *reservation, items, now),
@@ -468,11 +474,12 @@ fn price_seats(
             continue;
         }
         let category = category.as_deref().unwrap_or(DEFAULT_CATEGORY);
-        let price = kept_price(show, own, seat, category).or_else(|| show.plan.price(seat, category));
-        let Some(amount) = price else {
+        let price =
+            kept_price(show, own, seat, category).or_else(|| Some((show.plan.price(seat, category)?, 0)));
+        let Some((amount, discount)) = price else {
             return Err(Refusal::UnknownCategory { seat: name.clone(), category: category.to_owned() });
         };
-        lines.push(SeatLine { seat, category: category.to_owned(), amount, discount: 0 });
+        lines.push(SeatLine { seat, category: category.to_owned(), amount, discount });
     }
     if taken.is_empty() { Ok(lines) } else { Err(Refusal::SeatsUnavailable(taken)) }
 }
@@ -577,6 +584,8 @@ fn capture(
 /// the show has not begun.
 fn can_retake(show: &Show, reservation: &Reservation, payment: WithId<'_, Payment>, now: Timestamp) -> bool {
     reservation.status == ReservationStatus::Expired
+        // The uses of its vouchers were returned.
+        && reservation.given_up.iter().all(|line| line.discount == 0)
         && reservation.total_minor() == payment.amount
         && no_payment_under_way(show, reservation).is_ok()
         && show.status == ShowStatus::Scheduled

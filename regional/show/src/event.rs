@@ -13,11 +13,13 @@ use common::{
 use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
 
+use super::book::BookEvent;
 use super::contact::Contact;
 use super::payment::Method;
 use super::price_rules::ShowFormat;
 use super::seating::SeatNumber;
 use super::state::ReservationStatus;
+use super::vouchers::VoucherEvent;
 use crate::{OrderedItem, SeatType, Terms};
 
 /// The format that this program writes. Readers reject higher ones.
@@ -106,6 +108,9 @@ written_and_read! {
             attempt: u64,
         },
         Created(Box<Created>),
+        /// Only in books, which have no other events except `Led`.
+        Book(Box<BookEvent>),
+        Voucher(Box<VoucherEvent>),
         /// Seats were taken until a deadline.
         Reserved {
             reservation: ReservationId,
@@ -347,7 +352,9 @@ impl Event {
             // Only staff take cash.
             Self::PaymentStarted { method, .. } => *method == Method::Cash,
             Self::CheckedIn { forced, purpose, .. } => *forced || *purpose == ScanPurpose::Undo,
+            Self::Book(event) => matches!(**event, BookEvent::Issued(_) | BookEvent::CodeAdded { .. } | BookEvent::Blocked { .. }),
             Self::Led { .. }
+            | Self::Voucher(_)
             | Self::ItemsChanged { .. }
             | Self::Lapsed { .. }
             | Self::Extended { .. }
@@ -573,7 +580,7 @@ pub fn decode(format: i16, bytes: &[u8]) -> Result<Vec<CommandRecord>, String> {
     serde_json::from_slice(bytes).map_err(|e| e.to_string())
 }
 
-mod hex16 {
+pub(crate) mod hex16 {
     use std::fmt;
 
     use data_encoding::HEXLOWER;

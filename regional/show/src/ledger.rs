@@ -11,6 +11,8 @@ use std::collections::{BTreeMap, HashMap};
 use common::{PaymentId, RefundId, ReservationId, TicketId};
 use jiff::{SignedDuration, Timestamp};
 
+use crate::book_ledger::BookLedger;
+use crate::vouchers::{RedemptionStatus, VoucherEvent};
 use crate::{
     CommandRecord, Event, PaymentStatus, ReservationStatus, ScanPurpose, SeatLine, SeatMove, SeatState, Show,
 };
@@ -98,6 +100,7 @@ pub struct Ledger {
     backs: BTreeMap<RefundId, Back>,
     /// Whether each ticket was admitted.
     tickets: BTreeMap<TicketId, bool>,
+    gift_codes: BookLedger,
     keys: HashMap<[u8; 16], Timestamp>,
     found: Vec<(Fault, String)>,
 }
@@ -175,6 +178,15 @@ impl Ledger {
                 self.found.push((Fault::Fold, format!("{id} folds to {status:?}, contrary to its events")));
             }
         }
+        if show.book.as_ref().is_some_and(|book| !self.gift_codes.agrees_with(book)) {
+            self.wrong(Fault::Fold, "the fold has other balances than the events");
+        }
+        let lines = show.reservations.values().flat_map(|held| held.value().seats.iter());
+        let applied =
+            show.redemptions.values().filter(|r| matches!(r.status, RedemptionStatus::Applied { .. }));
+        if lines.filter(|line| line.discount > 0).count() != applied.count() {
+            self.wrong(Fault::Payment, "the discounted seats do not match the uses of vouchers");
+        }
         if show.reservations.len() != self.bookings.len() || show.payments.len() != self.charges.len() {
             self.found.push((Fault::Fold, "the fold has lost a reservation or a payment".into()));
         }
@@ -215,6 +227,12 @@ impl Ledger {
                 let seats: usize = facts.rows.iter().map(|row| row.seats.len()).sum();
                 self.seats_of_hall = u32::try_from(seats).unwrap_or(u32::MAX);
             }
+            Event::Book(event) => {
+                if !self.gift_codes.book_event(event) {
+                    self.wrong(Fault::Payment, format!("repeated, or not covered: {event:?}"));
+                }
+            }
+            Event::Voucher(event) => self.voucher(event),
             Event::ShowCanceled { .. } => self.canceled = true,
             Event::Reserved { reservation, seats, .. } => {
                 if self.canceled {
@@ -280,6 +298,18 @@ impl Ledger {
                 }
             }
             _ => self.money(event),
+        }
+    }
+
+    fn voucher(&mut self, event: &VoucherEvent) {
+        if !self.gift_codes.voucher_event(event) {
+            self.wrong(Fault::Payment, format!("repeated, or out of order: {event:?}"));
+        }
+        if let VoucherEvent::Applied { reservation, seat, amount, .. } = *event {
+            match self.booking(reservation).seats.get_mut(&seat) {
+                Some(price) if (1..=*price).contains(&amount) => *price -= amount,
+                _ => self.wrong(Fault::Payment, format!("no seat has the price for {event:?}")),
+            }
         }
     }
 

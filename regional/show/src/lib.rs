@@ -9,6 +9,8 @@
 mod apply;
 mod balance;
 mod best;
+pub mod book;
+pub mod book_ledger;
 mod breakdown;
 mod buyers;
 mod change_times;
@@ -43,6 +45,7 @@ mod terms;
 pub mod testing;
 #[cfg(test)]
 mod tests;
+pub mod vouchers;
 
 pub use best::best_seats;
 pub use breakdown::{Breakdown, BreakdownLine, LineKind, TaxTotal};

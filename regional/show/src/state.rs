@@ -3,11 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use common::{PaymentId, ReservationId, ShowBound, ShowId, TicketId, UserId};
+use common::{PaymentId, RedemptionId, ReservationId, ShowBound, ShowId, TicketId, UserId};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use thin_vec::ThinVec;
 
+use super::book::Book;
 use super::buyers::Buyers;
 use super::contact::Contact;
 use super::event::{Origin, Rule, ScanPurpose, SeatLine};
@@ -21,6 +22,7 @@ use super::receipts::Series;
 use super::seat_holds::SeatHolds;
 use super::slab::{Named, Slab, Slot, WithId};
 use super::terms::Terms;
+use super::vouchers::Redemption;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, utoipa::ToSchema)]
 #[serde(rename_all = "snake_case")]
@@ -302,6 +304,9 @@ pub struct Show {
     pub refunds: Slab<Refund>,
     /// Payments that appear in the journal only because their money was refunded.
     pub strays: BTreeSet<PaymentId>,
+    pub redemptions: BTreeMap<RedemptionId, Redemption>,
+    /// Present if the journal is a book of gift cards and vouchers, and not a show.
+    pub book: Option<Box<Book>>,
     /// Blocked seats, each with the reason.
     pub blocks: BTreeMap<u32, String>,
     /// Categories that occur in the journal, but not in the first price list.
@@ -321,6 +326,11 @@ pub struct Show {
 impl Show {
     pub fn id(&self) -> ShowId {
         self.plan.facts.show
+    }
+
+    /// Whether the same request was executed under this idempotency key.
+    pub fn has_executed(&self, key: crate::Key) -> bool {
+        self.keys.get(&key.id).is_some_and(|used| used.key == key)
     }
 
     /// The ticket with this id, and its reservation.

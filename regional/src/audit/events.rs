@@ -5,6 +5,7 @@ use common::{AuditId, ReservationId, ShowId};
 use jiff::Timestamp;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
+use show::book::BookEvent;
 use show::{Cancellation, CommandRecord, Created, Event, Method, ScanPurpose, Show};
 use uuid::Uuid;
 
@@ -50,6 +51,15 @@ fn audit_fields(show: &Show, group: &CommandRecord, event: &Event) -> Option<Aud
     let names = |seats: &[u32]| -> Vec<&str> { seats.iter().map(|s| show.plan.place(*s).name).collect() };
     Some(match event {
         Event::Created(facts) => ("show.create", id, None, Some(created(facts))),
+        Event::Book(event) => match **event {
+            BookEvent::Issued(issue) => {
+                let after = json!({ "cinema_id": show.plan.facts.cinema, "currency": issue.currency, "worth": issue.worth });
+                ("gift_code.issue", issue.id.to_string(), None, Some(after))
+            }
+            BookEvent::CodeAdded { id, .. } => ("gift_code.repeat_issue", id.to_string(), None, None),
+            BookEvent::Blocked { id } => ("gift_code.block", id.to_string(), None, None),
+            _ => return None,
+        },
         Event::Rescheduled { starts_at, was } => {
             let before = was.map(|was| json!({ "starts_at": was }));
             ("show.reschedule", id, before, Some(json!({ "starts_at": starts_at })))

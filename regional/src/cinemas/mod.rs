@@ -2,7 +2,7 @@
 //! region; requests for a cinema of another region get a 421 that names that region.
 
 pub mod model;
-mod store;
+pub(crate) mod store;
 
 #[cfg(test)]
 mod tests;

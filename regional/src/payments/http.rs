@@ -66,6 +66,7 @@ struct NewPayment {
     method: Method,
     /// The payment provider's token for the card or account. Absent for cash, and not needed if the total is zero.
     /// With Stripe, it is the id of a PaymentMethod. `hosted_page` lets the customer pay on the provider's page.
+    /// For `gift_card`, it is the code. The card pays as much of the amount due as its balance covers.
     #[schema(max_length = 255, example = "tok_ok")]
     token: Option<String>,
     /// Where the customer returns after the payment's `action`: an `http` or `https` URL. Required with Stripe.
@@ -96,6 +97,7 @@ struct NewPayment {
          body = ProblemDetails, content_type = "application/problem+json"),
         (status = 403, description = "`forbidden`: only staff can accept cash, and not in their own orders",
          body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 404, description = "`not-found`, `gift-code-unusable`", body = ProblemDetails, content_type = "application/problem+json"),
         (status = 409, description = "`reservation-expired`, `payment-under-way`, `idempotency-key-in-flight`, `wrong-state`",
          body = ProblemDetails, content_type = "application/problem+json"),
     )
@@ -109,7 +111,7 @@ async fn pay(
     Json(body): Json<NewPayment>,
 ) -> Result<Response, ErrorResponse> {
     check(&body)?;
-    let may_redirect = |token: &str| app.provider.may_redirect(token);
+    let may_redirect = |token: &str| body.method != Method::GiftCard && app.provider.may_redirect(token);
     if body.return_url.is_none() && body.token.as_deref().is_some_and(may_redirect) {
         return Err(Problem::invalid(
             "return_url",
@@ -133,18 +135,27 @@ async fn pay(
     if body.method == Method::Cash && !authorized.by_role() {
         return Err(Problem::forbidden().into());
     }
+    // Cash payments are audited.
+    let caller = CallerContext::new(&authorized, origin, body.method == Method::Cash);
+    let operation = format!("POST /v1/reservations/{id}/payments");
+    let (token, limit) = match &body.token {
+        // The journal gets the card's id, never its code.
+        Some(code) if body.method == Method::GiftCard => {
+            let key = caller.key(&key, &operation, &body)?;
+            let card = crate::gift_codes::card_for_show(&app, &authorized, &handle, code, key).await?;
+            (Some(card.id.to_string()), Some(card.left))
+        }
+        token => (token.clone(), None),
+    };
     let payment = PaymentId::new(id.show(), Timestamp::now(), rand::random());
     let command = Command::StartPayment(StartPayment {
         id: payment,
         reservation: id,
         method: body.method,
-        token: body.token.clone(),
-        limit: None,
+        token,
+        limit,
         chance: rand::random(),
     });
-    // Cash payments are audited.
-    let caller = CallerContext::new(&authorized, origin, body.method == Method::Cash);
-    let operation = format!("POST /v1/reservations/{id}/payments");
     let request = caller.request(command, Some(&key), &operation, &body)?;
     // Runs in a task of its own, so that the payment is completed even if the client disconnects.
     let task = tokio::spawn(async move { carry_out(&app, id, request, body.return_url.as_deref()).await });
@@ -159,6 +170,7 @@ fn check(body: &NewPayment) -> Result<(), Problem> {
         // Whether a token is needed depends on the total, which the show knows.
         (_, None) => Ok(()),
         (Method::Cash, Some(_)) => Err(Problem::invalid("token", "must be absent if `method` is `cash`")),
+        (Method::GiftCard, Some(_)) => Ok(()),
         (_, Some(token)) if usable(token) => Ok(()),
         (_, Some(_)) => Err(Problem::invalid("token", "must be 1 to 255 visible ASCII characters")),
     }

@@ -142,6 +142,8 @@ impl Reconciler {
         self.stuck_refunds.extend(stuck.into_iter().flatten());
         self.app.metrics.pending(self.stuck_payments.len(), self.stuck_refunds.len());
 
+        let looked_at: Vec<ShowId> = found.iter().map(|found| found.show).collect();
+        futures::stream::iter(looked_at).for_each_concurrent(8, |show| self.return_vouchers(show)).await;
         let called_off: Vec<ShowId> =
             found.iter().filter(|found| found.is_called_off).map(|found| found.show).collect();
         let shows = futures::stream::iter(called_off);

@@ -6,11 +6,12 @@ use engine::leaders::{CommandResult, LeaderError, ShowHandle};
 use jiff::Timestamp;
 use show::refund_steps::{RefundCall, RefundNext, RefundSteps, Refunded};
 use show::steps::{Call, Next, ProviderError, Steps, goes_back_by_provider};
-use show::{Command, CommandRequest, Event, Outcome, Owned, Payment, RefundStatus, WithId};
+use show::{Command, CommandRequest, Event, Method, Outcome, Owned, Payment, RefundStatus, WithId};
 
 use super::provider::Sale;
 use super::{ChargeOptions, Target, stray};
 use crate::app::App;
+use crate::gift_codes;
 
 /// Why a payment or refund cannot be completed now. The reconciler tries again.
 #[derive(Debug, thiserror::Error)]
@@ -38,6 +39,9 @@ pub async fn charge(
     payment: &Owned<Payment>,
     return_url: Option<&str>,
 ) -> Result<Progress, SettlementError> {
+    if payment.method == Method::GiftCard {
+        return run_steps(app, handle, payment, None, Steps::charge()).await;
+    }
     let sale = handle.read(|show| Sale {
         payment: payment.id,
         amount: show.plan.money(payment.amount),
@@ -118,6 +122,9 @@ async fn run_steps(
     let (amount, token) = (money(handle, payment.amount), payment.token().unwrap_or_default());
     loop {
         let call_result = match call {
+            _ if payment.method == Method::GiftCard => {
+                gift_codes::payments::call(app, handle, call, payment.id, token, amount).await
+            }
             Call::Charge => app
                 .provider
                 .charge(payment.into(), amount, ChargeOptions { token, return_url })
@@ -150,7 +157,7 @@ fn money(handle: &ShowHandle, amount: i64) -> Money {
 }
 
 /// Executes a command that no person requested.
-async fn execute(
+pub(crate) async fn execute(
     app: &App,
     show: ShowId,
     command: Command,
@@ -252,7 +259,9 @@ pub async fn execute_refund(
     if refund.status != RefundStatus::Pending {
         return Ok(());
     }
-    let refunded = if goes_back_by_provider(&payment) {
+    let refunded = if payment.method == Method::GiftCard {
+        gift_codes::payments::put_back(app, handle, refund.id, payment.id, refund.amount).await?
+    } else if goes_back_by_provider(&payment) {
         let steps = if is_repeated { RefundSteps::settle() } else { RefundSteps::send() };
         run_refund(app, refund.id, (&payment).into(), money(handle, refund.amount), steps).await?
     } else {

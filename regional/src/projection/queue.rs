@@ -246,6 +246,7 @@ impl Touched {
     fn event(&mut self, event: &Event) {
         match event {
             Event::Led { .. }
+            | Event::Book(_)
             | Event::StrayReturned { .. }
             | Event::Blocked { .. }
             | Event::Unblocked { .. } => {}
@@ -290,6 +291,11 @@ impl Touched {
             }
             Event::RefundCompleted { refund } | Event::RefundFailed { refund, .. } => {
                 self.refunds.insert(*refund);
+            }
+            Event::Voucher(event) => {
+                if let Some(reservation) = event.discounted() {
+                    mark(&mut self.reservations, reservation, false);
+                }
             }
             Event::CheckedIn { ticket, .. } => {
                 self.tickets.insert(*ticket);

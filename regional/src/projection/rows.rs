@@ -135,6 +135,10 @@ impl Rows {
         let counts = show.counts().map(|count| i32::try_from(count).expect("a hall's seats"));
         let attend_at = attend_at(show);
         self.positions.push(Position { show: id, before, upto: show.seq, counts, attend_at });
+        // Without a row in `shows`, a book is in no list and is never archived.
+        if show.book.is_some() {
+            return;
+        }
         let Some(touched) = touched else {
             self.whole.push(id);
             self.shows.push(show_row(show));
@@ -223,7 +227,8 @@ fn attend_at(show: &Show) -> Option<Timestamp> {
     let refunds = show.refunds.values().filter(|r| r.is_open()).map(|r| r.at.time() + MONEY_IS_LATE);
     let called_off = (show.status == ShowStatus::Canceled && show.reservations.values().any(|r| r.is_live()))
         .then_some(show.last_at);
-    holds.into_iter().chain(payments).chain(refunds).chain(called_off).min()
+    let vouchers = show.redemptions.values().filter_map(|redemption| redemption.due_at());
+    holds.into_iter().chain(vouchers).chain(payments).chain(refunds).chain(called_off).min()
 }
 
 fn show_row(show: &Show) -> ShowRow {

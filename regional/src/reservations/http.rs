@@ -244,7 +244,7 @@ async fn change(
     Ok(if repeated && keyed { mark_replayed(response) } else { response })
 }
 
-pub(super) async fn respond_with_state(
+pub(crate) async fn respond_with_state(
     app: &App,
     authorized: &Authorized,
     handle: &ShowHandle,

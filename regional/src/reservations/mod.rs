@@ -22,5 +22,5 @@ pub mod requests;
 mod route_tests;
 pub mod view;
 
-pub(crate) use http::load_authorized;
 pub use http::{PERMISSIONS, routes};
+pub(crate) use http::{load_authorized, respond_with_state};

@@ -307,7 +307,7 @@ pub fn rendered_maps(app: &App, edge: &Edge) -> FastPath {
         if headers.contains_key(header::CACHE_CONTROL) {
             return None;
         }
-        let seat_map = app.engine.leaders.seat_map(show.parse().ok()?)?;
+        let seat_map = app.engine.leaders.seat_map(show.parse().ok().filter(|id: &ShowId| !id.is_book())?)?;
         seat_map.cached_response(form, ContentCoding::accepted(headers), &Conditions::of(headers))
     })
 }

@@ -90,6 +90,8 @@ impl ShowState {
                 }
             }
             Event::PaymentPrepared { .. }
+            | Event::Book(_)
+            | Event::Voucher(_)
             | Event::PaymentDisputed { .. }
             | Event::PaymentPending { .. }
             | Event::StrayReturned { .. } => {}

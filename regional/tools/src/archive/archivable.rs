@@ -102,6 +102,9 @@ fn blocker(show: &Show, before: Timestamp) -> Option<String> {
     if let Some(refund) = show.refunds.values().find(|refund| refund.status == RefundStatus::Pending) {
         return Some(format!("unsettled: {} is under way", refund.id));
     }
+    if let Some((id, _)) = show.redemptions.iter().find(|(_, redemption)| redemption.due_at().is_some()) {
+        return Some(format!("unsettled: {id} is under way"));
+    }
     if let Some(held) = show.reservations.values().find(|r| r.status == ReservationStatus::Reserved) {
         return Some(format!("unsettled: {} is held", held.id));
     }

@@ -9,6 +9,7 @@ use engine::journal::chain;
 use futures::TryStreamExt;
 use jiff::Timestamp;
 use replication::Ballot;
+use show::book_ledger::Claim;
 use show::ledger::Ledger;
 use show::{CommandRecord, Event, Show};
 use tokio_postgres::{IsolationLevel, Row, Transaction};
@@ -54,7 +55,7 @@ fn triple(ballot: Ballot) -> Triple {
 }
 
 /// The order of ballots: epoch, attempt, session.
-fn place(ballot: Triple) -> Triple {
+pub(super) fn place(ballot: Triple) -> Triple {
     (ballot.0, ballot.2, ballot.1)
 }
 
@@ -69,6 +70,8 @@ pub(super) struct Checked {
     pub breaches: Vec<Breach>,
     /// The hash of the committed entry `mark`.
     pub hash_at: Option<Vec<u8>>,
+    /// The book that the journal is or uses, and what the journal states about it.
+    pub claims: Option<(ShowId, Vec<Claim>)>,
 }
 
 /// Reads the head alone. None if the store has no head of the show.
@@ -252,6 +255,7 @@ impl<'a> Reading<'a> {
         self.head_fits();
         let archived = self.head.is_archived();
         let mut behind = false;
+        let mut claims = None;
         if let Some(Fold { state: Some(state), ledger, projected }) = self.fold.take()
             && !archived
         {
@@ -259,6 +263,8 @@ impl<'a> Reading<'a> {
                 self.findings.add(self.head.seq, fault.into(), detail);
             }
             let facts = &state.plan.facts;
+            let made = Claim::all_of(&state);
+            claims = (state.book.is_some() || !made.is_empty()).then_some((facts.cinema.book(), made));
             if facts.show != self.show {
                 self.findings.add(1, Rule::Fold, format!("the entries are those of {}", facts.show));
             }
@@ -272,7 +278,7 @@ impl<'a> Reading<'a> {
             }
         }
         let Self { findings, entries, ahead, hash_at, .. } = self;
-        Ok(Checked { entries, archived, behind, ahead, breaches: findings.breaches, hash_at })
+        Ok(Checked { entries, archived, behind, ahead, breaches: findings.breaches, hash_at, claims })
     }
 
     fn head_fits(&mut self) {

@@ -5,6 +5,7 @@
 //! Invariant: every defect becomes a [`Breach`] with its show and entry; only a store that cannot be read is
 //! an error.
 
+mod books;
 mod breach;
 #[cfg(test)]
 mod following;
@@ -78,6 +79,7 @@ pub async fn verify(stores: &[Store], read: impl Fn(&[Breach])) -> anyhow::Resul
     for store in stores {
         report.regions.insert(store.region.clone(), Summary::default());
     }
+    let mut books = books::Books::new(jiff::Timestamp::now());
     let (pauses, mut after) = (AtomicU32::new(PAUSES), None);
     loop {
         let (page, more) = next_page(stores, after).await?;
@@ -85,6 +87,7 @@ pub async fn verify(stores: &[Store], read: impl Fn(&[Breach])) -> anyhow::Resul
             .buffer_unordered(AT_ONCE)
             .boxed_local();
         while let Some(of_show) = checked.try_next().await? {
+            of_show.checked.iter().for_each(|(_, checked)| books.add(checked));
             report.add(of_show, &read);
         }
         drop(checked);
@@ -98,6 +101,7 @@ pub async fn verify(stores: &[Store], read: impl Fn(&[Breach])) -> anyhow::Resul
         read(&breaches);
         report.add_breaches(breaches);
     }
+    report.add_breaches(books.compare(stores).await?);
     report.breaches.sort_by(|a, b| (&a.region, a.show, a.seq).cmp(&(&b.region, b.show, b.seq)));
     Ok(report)
 }

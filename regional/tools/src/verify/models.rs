@@ -87,7 +87,7 @@ fn expected(state: &Show) -> [(&'static str, Table); 6] {
     let projected = row(json!({ "free": free, "held": held, "sold": sold, "blocked": blocked }));
     [
         ("projected", [(facts.show.0.to_string(), projected)].into()),
-        ("shows", [(facts.show.0.to_string(), show)].into()),
+        ("shows", state.book.is_none().then(|| (facts.show.0.to_string(), show)).into_iter().collect()),
         ("reservations", reservations.collect()),
         ("payments", payments.collect()),
         ("refunds", refunds.collect()),

@@ -421,6 +421,7 @@ impl Slow {
             Command::HandOutItems { reservation } => {
                 self.against_handing_out(*reservation, request, &mut reasons)
             }
+            Command::Book(_) | Command::Voucher(_) => unreachable!("`gift_codes.rs` has their model"),
             Command::ExpireDue => reasons.already = self.overdue(now).is_empty(),
             Command::Block { seats, .. } => {
                 if self.canceled {
@@ -1210,6 +1211,7 @@ impl Slow {
                 self.booking(*reservation).extras.items.clone_from(items)
             }
             Command::HandOutItems { reservation } => self.booking(*reservation).extras.is_handed_out = true,
+            Command::Book(_) | Command::Voucher(_) => unreachable!("`gift_codes.rs` has their model"),
             Command::ExpireDue => {
                 for id in self.overdue(now) {
                     self.refunds_to(id, self.balance(id), events)?;

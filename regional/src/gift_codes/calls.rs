@@ -1,0 +1,127 @@
+//! The calls that the leader of a book executes for other processes.
+
+use std::ops::Bound::{Excluded, Unbounded};
+
+use common::{GiftCodeId, PaymentId, Problem, ShowId, UserId};
+use engine::leaders::{LeaderError, ShowHandle};
+use jiff::Timestamp;
+use serde::{Deserialize, Serialize};
+use show::book::{Book, BookCommand, BookEvent, CodeDigest, Debit, GiftCode, VoucherUse};
+use show::{Command, CommandRecord, CommandRequest, Event};
+
+use crate::app::App;
+use crate::forward::{self, Call};
+
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum BookCall {
+    /// Begins the journal with this event, unless it exists.
+    Open(BookEvent),
+    /// `by` and `from` are the account and the address of staff, for the audit log.
+    Execute {
+        command: BookCommand,
+        by: Option<UserId>,
+        from: Option<String>,
+    },
+    FindCode(CodeDigest),
+    FindDebit(PaymentId),
+    /// The newest first.
+    List {
+        before: Option<GiftCodeId>,
+        limit: usize,
+    },
+}
+
+/// The committed state of what a call is about.
+#[derive(Default, Serialize, Deserialize)]
+pub struct BookReply {
+    pub codes: Vec<GiftCode>,
+    pub debit: Option<Debit>,
+    /// Whether the refund is put back, or the use of the voucher is taken.
+    pub is_granted: bool,
+}
+
+#[tonic::async_trait]
+impl Call for BookCall {
+    const NAME: &'static str = "book";
+    type Reply = BookReply;
+
+    async fn run(&self, app: &App, journal: ShowId) -> Result<BookReply, LeaderError> {
+        let leaders = &app.engine.leaders;
+        let handle = match self {
+            Self::Open(opened) => {
+                let (at, events) = (Timestamp::now(), vec![Event::Book(Box::new(opened.clone()))]);
+                leaders
+                    .create(
+                        journal,
+                        CommandRecord { at, by: None, key: None, trace: None, from: None, events },
+                    )
+                    .await?
+            }
+            Self::Execute { command, by, from } => {
+                let (command, from) = (Command::Book(Box::new(*command)), from.clone());
+                leaders
+                    .execute(journal, CommandRequest { command, by: *by, key: None, trace: None, from })
+                    .await?
+                    .0
+            }
+            Self::FindCode(_) | Self::FindDebit(_) | Self::List { .. } => {
+                let handle = leaders.get(journal).await?;
+                handle.prove_current().await?;
+                handle
+            }
+        };
+        handle.read(|state| state.book.as_deref().map(|book| self.reply(book))).ok_or(LeaderError::NoShow)
+    }
+}
+
+impl BookCall {
+    fn reply(&self, book: &Book) -> BookReply {
+        let mut reply = BookReply::default();
+        match *self {
+            Self::Open(_) => {}
+            Self::FindCode(digest) => reply.codes.extend(book.find(digest)),
+            Self::FindDebit(payment) => reply.debit = book.debits.get(&payment).copied(),
+            Self::List { before, limit } => {
+                let older = book.codes.range((Unbounded, before.map_or(Unbounded, Excluded)));
+                reply.codes.extend(older.rev().take(limit).map(|(_, code)| *code));
+            }
+            Self::Execute { command, .. } => match command {
+                BookCommand::Issue(issue) => reply.codes.extend(book.find(issue.digest)),
+                BookCommand::Block { id } => reply.codes.extend(book.codes.get(&id)),
+                BookCommand::Take { payment, .. } | BookCommand::Cancel { payment } => {
+                    reply.debit = book.debits.get(&payment).copied();
+                }
+                BookCommand::PutBack { refund, .. } => reply.is_granted = book.refunds.contains_key(&refund),
+                BookCommand::Redeem { redemption, .. } | BookCommand::Release { redemption } => {
+                    reply.is_granted = matches!(book.uses.get(&redemption), Some(VoucherUse::Taken(_)));
+                }
+            },
+        }
+        reply
+    }
+}
+
+pub fn book_of(show: &ShowHandle) -> ShowId {
+    show.read(|show| show.plan.facts.cinema.book())
+}
+
+/// Executes a command for a show.
+pub async fn execute(app: &App, book: ShowId, command: BookCommand) -> Result<BookReply, LeaderError> {
+    forward::call(app, book, &BookCall::Execute { command, by: None, from: None }).await
+}
+
+/// The codes that a call returns. A cinema has no book until it issues its first code.
+pub async fn codes(app: &App, book: ShowId, call: &BookCall) -> Result<Vec<GiftCode>, Problem> {
+    match forward::call(app, book, call).await {
+        Ok(reply) => Ok(reply.codes),
+        Err(LeaderError::NoShow) => Ok(Vec::new()),
+        Err(error) if matches!(call, BookCall::Execute { .. }) => Err(error.into()),
+        Err(error) => Err(unavailable(error)),
+    }
+}
+
+pub fn unavailable(error: impl std::fmt::Display) -> Problem {
+    tracing::warn!(%error, "cannot reach a book of gift codes");
+    Problem::unavailable("gift-codes-unavailable", "gift cards and vouchers cannot be used at the moment", 2)
+}

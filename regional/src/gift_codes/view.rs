@@ -1,0 +1,63 @@
+//! Gift cards and vouchers in the API.
+
+use common::{Currency, GiftCodeId, Money, ShowId};
+use jiff::Timestamp;
+use serde::Serialize;
+use show::book::{GiftCode, PaidWith, Worth};
+use show::vouchers::Discount;
+use utoipa::ToSchema;
+
+/// A gift card or a voucher. Exactly one of `gift_card` and `voucher` is present.
+#[derive(Serialize, ToSchema)]
+pub struct GiftCodeView {
+    pub id: GiftCodeId,
+    /// The journal that owns it. Operators can move it like a show.
+    book_id: ShowId,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    gift_card: Option<GiftCardView>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    voucher: Option<VoucherView>,
+    blocked: bool,
+    #[schema(value_type = String, format = DateTime)]
+    created_at: Timestamp,
+    /// Only in the response that issues it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "7GQM-2XKD-9TBA-4WZE")]
+    pub code: Option<String>,
+}
+
+#[derive(Serialize, ToSchema)]
+struct GiftCardView {
+    amount: Money,
+    balance: Money,
+    paid_with: PaidWith,
+}
+
+#[derive(Serialize, ToSchema)]
+struct VoucherView {
+    discount: Discount,
+    currency: Currency,
+    uses: u32,
+    uses_left: i64,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    valid_from: Option<Timestamp>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    valid_until: Option<Timestamp>,
+}
+
+impl From<GiftCode> for GiftCodeView {
+    fn from(code: GiftCode) -> Self {
+        let GiftCode { id, currency, worth, left, is_blocked: blocked, issued_at: created_at, .. } = code;
+        let (gift_card, voucher) = match worth {
+            Worth::GiftCard { amount, paid_with } => {
+                let (amount, balance) = (Money::new(amount, currency), Money::new(left, currency));
+                (Some(GiftCardView { amount, balance, paid_with }), None)
+            }
+            Worth::Voucher { discount, uses, valid_from, valid_until } => (
+                None,
+                Some(VoucherView { discount, currency, uses, uses_left: left, valid_from, valid_until }),
+            ),
+        };
+        Self { id, book_id: id.show(), gift_card, voucher, blocked, created_at, code: None }
+    }
+}

@@ -1,0 +1,87 @@
+//! Compares the books of gift codes with the shows that use them.
+//!
+//! Invariant: a book is read after all shows. It commits each result before a show records it, so sales during the run
+//! cause no breach.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use common::ShowId;
+use engine::journal::{Journal, JournalError};
+use jiff::{SignedDuration, Timestamp};
+use show::book::Debit;
+use show::book_ledger::Claim;
+
+use super::journal::{self, Checked};
+use super::{Breach, Rule, Store};
+
+/// A payment that began less than this before the run may have been committed after its show was read.
+const YOUNG: SignedDuration = SignedDuration::from_mins(1);
+
+pub(super) struct Books {
+    started_at: Timestamp,
+    /// By book. Replicas of a show repeat its claims.
+    claims: BTreeMap<ShowId, Vec<Claim>>,
+}
+
+impl Books {
+    pub fn new(started_at: Timestamp) -> Self {
+        Self { started_at, claims: BTreeMap::new() }
+    }
+
+    pub fn add(&mut self, checked: &Checked) {
+        if let Some((book, claims)) = &checked.claims {
+            self.claims.entry(*book).or_default().extend(claims);
+        }
+    }
+
+    pub async fn compare(self, stores: &[Store]) -> anyhow::Result<Vec<Breach>> {
+        let mut breaches = Vec::new();
+        for (id, claims) in self.claims {
+            // Other regions than these may store the book. A journal that does not fold is reported already.
+            let Some((store, seq)) = newest(stores, id).await? else { continue };
+            let book = match Journal::new(store.pool.clone()).fold(id, u64::try_from(seq).unwrap_or(0)).await
+            {
+                Err(JournalError::Corrupt { .. }) => continue,
+                state => state?.and_then(|state| state.book).unwrap_or_default(),
+            };
+            let wrong = claims.iter().filter(|claim| !claim.holds(&book));
+            let mut details: BTreeSet<String> =
+                wrong.map(|claim| format!("the book contradicts {claim:?}")).collect();
+            let known = claims.iter().filter_map(|claim| match claim {
+                Claim::Payment { id, .. } => Some(*id),
+                _ => None,
+            });
+            let known: BTreeSet<_> = known.collect();
+            for (payment, debit) in &book.debits {
+                if matches!(debit, Debit::Taken { .. })
+                    && !known.contains(payment)
+                    && payment.created_at() < self.started_at - YOUNG
+                    && newest(stores, payment.show()).await?.is_some()
+                {
+                    details
+                        .insert(format!("{payment} is taken from a card, but its show does not contain it"));
+                }
+            }
+            let breach = |detail| Breach {
+                region: store.region.clone(),
+                show: id,
+                seq: None,
+                rule: Rule::Payment,
+                detail,
+            };
+            breaches.extend(details.into_iter().map(breach));
+        }
+        Ok(breaches)
+    }
+}
+
+/// The store whose copy of a journal a new leader would continue, and its last entry. Archived copies do not count.
+async fn newest(stores: &[Store], id: ShowId) -> anyhow::Result<Option<(&Store, i64)>> {
+    let mut heads = Vec::new();
+    for store in stores {
+        let head = journal::head(&store.client().await?, id).await?;
+        heads.extend(head.filter(|head| !head.is_archived()).map(|head| (store, head)));
+    }
+    let newest = heads.into_iter().max_by_key(|(_, head)| (journal::place(head.accepted), head.seq));
+    Ok(newest.map(|(store, head)| (store, head.seq)))
+}
