@@ -300,6 +300,8 @@ regional_id!(/// A cinema: a building with halls.
     CinemaId, "cin");
 regional_id!(/// A hall of a cinema.
     HallId, "hal");
+regional_id!(/// A cashier's shift at the counter.
+    ShiftId, "sft");
 regional_id!(/// A screening of a film in a hall.
     ShowId, "shw");
 show_bound_id!(/// Seats of one show that are held or bought together.
@@ -346,12 +348,13 @@ pub fn show_in(text: &str) -> Option<ShowId> {
     }
 }
 
-/// Extracts the home region's tag from the text of an id that contains one: those of [`show_in`], `cin_` and
-/// `hal_`.
+/// Extracts the home region's tag from the text of an id that contains one: those of [`show_in`], `cin_`,
+/// `hal_` and `sft_`.
 pub fn home_tag_in(text: &str) -> Option<[u8; 2]> {
     match text.split_once('_')?.0 {
         CinemaId::PREFIX => text.parse().ok().map(|id: CinemaId| id.home_tag()),
         HallId::PREFIX => text.parse().ok().map(|id: HallId| id.home_tag()),
+        ShiftId::PREFIX => text.parse().ok().map(|id: ShiftId| id.home_tag()),
         _ => show_in(text).map(|id| id.home_tag()),
     }
 }

@@ -89,6 +89,12 @@ pub const ALL: &[ProblemCode] = &[
         "Refuse the entry.",
     ),
     ProblemCode::new(
+        "cash-not-accepted",
+        &[409],
+        "The cinema does not accept cash.",
+        "Use another method of payment. A manager can change the setting with `PUT /v1/cinemas/{id}/till`.",
+    ),
+    ProblemCode::new(
         "catalogue-unavailable",
         &[503],
         "The region does not have the film yet and cannot reach the global catalogue. Nothing was done.",
@@ -348,6 +354,12 @@ pub const ALL: &[ProblemCode] = &[
         &[409],
         "This platform is configured without text messages.",
         "Use email instead of text messages.",
+    ),
+    ProblemCode::new(
+        "no-open-shift",
+        &[409],
+        "The cinema requires an open shift for cash payments and their refunds, and the caller has none.",
+        "Open a shift with `POST /v1/cinemas/{id}/shifts`, and repeat the request.",
     ),
     ProblemCode::new(
         "no-session",

@@ -34,3 +34,26 @@ ALTER TABLE notice_outbox ADD COLUMN total text NOT NULL DEFAULT '';
 CREATE TABLE show_journal_books (LIKE show_journal INCLUDING ALL);
 ALTER TABLE show_journal ATTACH PARTITION show_journal_books
     FOR VALUES FROM ('f0000000-0000-0000-0000-000000000000') TO (MAXVALUE);
+
+-- How a cinema accepts cash. A cinema without a row accepts it without shifts.
+CREATE TABLE tills (cinema_id uuid PRIMARY KEY REFERENCES cinemas, cash text NOT NULL CHECK (cash IN ('on', 'shifts', 'off')));
+
+-- Shifts at the counter, in the cinema's home region. They cannot be rebuilt from journals. Amounts are in minor units.
+CREATE TABLE shifts (
+    id             uuid PRIMARY KEY,
+    cinema_id      uuid        NOT NULL REFERENCES cinemas,
+    cashier        uuid        NOT NULL,
+    currency       text        NOT NULL,
+    opening_float  bigint      NOT NULL,
+    opened_at      timestamptz NOT NULL,
+    closed_at      timestamptz,
+    closed_by      uuid,
+    expected       bigint,
+    counted        bigint,
+    CHECK (num_nulls(closed_at, closed_by, expected, counted) IN (0, 4))
+);
+CREATE UNIQUE INDEX shifts_one_open ON shifts (cinema_id, cashier) WHERE closed_at IS NULL;
+CREATE INDEX shifts_by_closing ON shifts (cinema_id, closed_at);
+
+-- A cache of the content of the payment provider's payouts. It can be emptied.
+CREATE TABLE payouts (account text, id text, transactions jsonb NOT NULL, PRIMARY KEY (account, id));

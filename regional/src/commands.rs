@@ -151,6 +151,7 @@ pub async fn send_command(
     show: ShowId,
     request: CommandRequest,
 ) -> Result<CommandOutcome, ErrorResponse> {
+    crate::shifts::check_command(app, show, &request).await?;
     let replaces_payment =
         matches!(request.command, Command::StartPayment(_) | Command::ChangeSeats(_) | Command::Cancel(_));
     let again = replaces_payment.then(|| request.clone());

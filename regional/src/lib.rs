@@ -28,6 +28,7 @@ pub mod projection;
 mod reports;
 pub mod reservations;
 mod search_keys;
+mod shifts;
 pub mod shows;
 #[cfg(any(test, feature = "testing"))]
 pub mod testing;
@@ -76,6 +77,7 @@ fn api() -> (OpenApiRouter<App>, Vec<(&'static str, &'static str, Permission)>) 
         .merge(reservations::routes())
         .merge(payments::routes())
         .merge(tickets::routes())
+        .merge(shifts::routes())
         .merge(operators::routes())
         .merge(reports::routes());
     let permissions = [
@@ -88,6 +90,7 @@ fn api() -> (OpenApiRouter<App>, Vec<(&'static str, &'static str, Permission)>) 
         reservations::PERMISSIONS,
         payments::PERMISSIONS,
         tickets::PERMISSIONS,
+        shifts::PERMISSIONS,
         operators::PERMISSIONS,
         reports::PERMISSIONS,
     ];

@@ -66,6 +66,8 @@ const RULES: &[(&str, &str, &str)] = &[
     ("manager", "show", "write"),
     ("manager", "report", "read"),
     ("manager", "gift_code", "*"),
+    ("accountant", "report", "read"),
+    ("accountant", "payout", "read"),
     ("customer", "reservation", "create"),
     ("partner", "reservation", "sell"),
     ("kiosk", "reservation", "sell"),

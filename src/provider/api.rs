@@ -32,6 +32,8 @@ pub fn routes(store: Arc<Store>, api_key: &str) -> Router {
         .route("/v1/charges/{id}/cancel", post(cancel_charge))
         .route("/v1/refunds", post(create_refund))
         .route("/v1/refunds/{id}", get(get_refund))
+        .route("/v1/payouts", post(create_payouts).get(list_payouts))
+        .route("/v1/payouts/{id}/transactions", get(list_payout_transactions))
         .layer(middleware::from_fn_with_state(key, require_key))
         .route("/bank/{id}/{secret}", get(bank::page).post(bank::decide))
         .route("/livez", get(async || "alive\n"))
@@ -285,6 +287,23 @@ async fn create_refund(
             return Err(error(StatusCode::CONFLICT, "id_reused", "this id belongs to another refund"));
         }
     })
+}
+
+async fn create_payouts(State(store): State<Arc<Store>>) -> Result<Response, Refusal> {
+    Ok(Json(run_on_store(store, Store::pay_out).await?).into_response())
+}
+
+async fn list_payouts(State(store): State<Arc<Store>>) -> Result<Response, Refusal> {
+    Ok(Json(run_on_store(store, Store::payouts).await?).into_response())
+}
+
+async fn list_payout_transactions(
+    State(store): State<Arc<Store>>,
+    Path(id): Path<String>,
+) -> Result<Response, Refusal> {
+    let found = run_on_store(store, move |s| s.payout_transactions(&id)).await?;
+    let found = found.ok_or_else(|| error(StatusCode::NOT_FOUND, "not_found", "there is no such payout"))?;
+    Ok(Json(found).into_response())
 }
 
 async fn get_refund(State(store): State<Arc<Store>>, Path(id): Path<String>) -> Result<Response, Refusal> {

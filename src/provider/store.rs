@@ -1,6 +1,8 @@
 //! The provider's charges, refunds and outbox in one redb file. Every change is one transaction, which also writes the
 //! webhook if the change has one. [`Store::flush`] then writes the changes of many callers to disk at once.
 
+mod payouts;
+
 use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError};
@@ -151,6 +153,7 @@ impl Store {
         tx.open_table(LATE_REFUNDS)?;
         tx.open_table(BANK_STEPS)?;
         tx.open_table(OUTBOX)?;
+        payouts::create_tables(&tx)?;
         tx.commit()?;
         Ok(Self {
             db,

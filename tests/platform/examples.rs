@@ -131,7 +131,19 @@ async fn create_show(examples: &mut Examples, admin: &Client) -> String {
     for name in ["list_movies", "list_cinemas", "list_shows", "get_takings"] {
         examples.send(admin, name, &cinema, &[]).await;
     }
+    keep_books(examples, admin, &cinema).await;
     show
+}
+
+async fn keep_books(examples: &mut Examples, admin: &Client, cinema: &str) {
+    let shift = text(&examples.send(admin, "open_shift", cinema, &[]).await, "id");
+    examples.send(admin, "close_shift", &shift, &[]).await;
+    for report in ["sales", "distributor", "methods", "movements", "shifts", "unassigned_cash"] {
+        examples.send(admin, &format!("report_{report}"), cinema, &[]).await;
+    }
+    for name in ["set_till", "list_payouts", "list_payout_lines"] {
+        examples.send(admin, name, cinema, &[]).await;
+    }
 }
 
 async fn sell(examples: &mut Examples, world: &World, admin: &Client, show: &str) {

@@ -175,6 +175,8 @@ async fn fill_ids(
             let card = json!({"amount": 1000, "paid_with": "free"});
             text(&world.staff("admin", None).await.post_once(&path, card).await.ok(201), "id")
         }
+        // The empty body is rejected before the shift is looked up.
+        (_, p) if p.starts_with("/v1/shifts/") => common::ShiftId::new(&REGION.parse().unwrap()).to_string(),
         (_, p) if p.starts_with("/v1/halls/") => fixtures.show.hall.clone(),
         (_, p) if p.starts_with("/v1/cinemas/") => fixtures.show.cinema.clone(),
         (_, p) if p.starts_with("/v1/movies/") => fixtures.show.movie.clone(),

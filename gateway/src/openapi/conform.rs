@@ -20,6 +20,7 @@ const TAGS: [(&str, &str); 14] = [
     ("reservations", "Seats that are held or bought together"),
     ("payments", "Payments and refunds"),
     ("tickets", "Tickets and their check-in"),
+    ("shifts", "Cash at the counter"),
     ("reports", "What a cinema has sold"),
     ("regions", "The regions, and the one that serves the caller"),
     ("operators", "For the operators of the platform"),

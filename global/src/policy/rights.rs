@@ -21,6 +21,7 @@ const PERMISSIONS: &[(&str, &[&str])] = &[
     ("movie", &["write"]),
     ("ownership", &["read"]),
     ("payment", &["read", "cash"]),
+    ("payout", &["read"]),
     ("policy", &["read", "write"]),
     ("price_card", &["write"]),
     ("refund", &["create"]),

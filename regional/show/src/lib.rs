@@ -25,6 +25,7 @@ pub mod ledger;
 mod manage;
 mod moment;
 mod money;
+pub mod movements;
 mod order;
 mod payment;
 mod plan;

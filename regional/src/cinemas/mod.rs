@@ -128,6 +128,7 @@ async fn create(
     let mut client = app.db().await?;
     let transaction = client.transaction().await.map_err(db_failed)?;
     store::insert(&transaction, id, &new).await.map_err(db_failed)?;
+    crate::shifts::set_up_till(&app, &transaction, id, &new.time_zone).await?;
     let created = details(&app, &transaction, id).await?;
     let line =
         Line::new(app.region(), authorized.user(), origin.address_text(), "cinema.create", id.to_string());

@@ -98,7 +98,7 @@ struct NewPayment {
         (status = 403, description = "`forbidden`: only staff can accept cash, and not in their own orders",
          body = ProblemDetails, content_type = "application/problem+json"),
         (status = 404, description = "`not-found`, `gift-code-unusable`", body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 409, description = "`reservation-expired`, `payment-under-way`, `idempotency-key-in-flight`, `wrong-state`",
+        (status = 409, description = "`reservation-expired`, `payment-under-way`, `idempotency-key-in-flight`, `no-open-shift`, `cash-not-accepted`, `wrong-state`",
          body = ProblemDetails, content_type = "application/problem+json"),
     )
 )]
@@ -125,7 +125,7 @@ async fn pay(
     let (handle, reservation) = load_authorized(&app, &authorized, id).await?;
     if matches!(body.method, Method::Card | Method::Online)
         && reservation.total_minor() > 0
-        && !app.provider.has_account(handle.read(|show| show.plan.facts.cinema))
+        && app.provider.account_of(handle.read(|show| show.plan.facts.cinema)).is_none()
     {
         let detail = "this region has no account at the payment provider for the cinema";
         return Err(Problem::unavailable("payment-unavailable", detail, 60).into());
@@ -392,7 +392,7 @@ struct RefundQuote {
         (status = 200, description = "With `dry_run=true`: the refund that would be made", body = RefundQuote),
         (status = 201, description = "The refund", body = RefundView,
          headers(("Idempotent-Replayed" = Option<bool>, description = "`true` for the repeated response to an earlier request"))),
-        (status = 409, description = "`refund-exceeds-payment` with `remainder`, `payment-under-way`, `wrong-state`",
+        (status = 409, description = "`refund-exceeds-payment` with `remainder`, `no-open-shift`, `payment-under-way`, `wrong-state`",
          body = ProblemDetails, content_type = "application/problem+json"),
     )
 )]

@@ -11,6 +11,7 @@ mod http;
 mod misbehavior_tests;
 mod owed;
 mod pacing;
+pub mod payouts;
 mod provider;
 mod provider_comparison;
 mod reconcile;

@@ -1,6 +1,7 @@
 //! The interface to the payment provider, and the client of the built-in test provider. [`super::stripe`] is the other
 //! implementation of [`Provider`].
 
+use std::ops::Range;
 use std::time::Duration;
 
 use common::config::Secret;
@@ -13,6 +14,8 @@ use serde::{Deserialize, Serialize};
 use show::refund_steps::Refunded;
 use show::steps::{Charge, ChargeStatus, ProviderError};
 use show::{Dispute, Owned, Payment};
+
+use super::payouts::{BalanceTransaction, Payout, TEST_ACCOUNT};
 
 /// A charge in the provider's list of changes.
 #[derive(Clone, Debug, Deserialize)]
@@ -92,9 +95,9 @@ pub trait Provider: Send + Sync {
     fn name(&self) -> ProviderName {
         ProviderName::Test
     }
-    /// Whether this region has the keys of an account that receives the cinema's payments.
-    fn has_account(&self, _cinema: CinemaId) -> bool {
-        true
+    /// The account that receives the cinema's payments, if this region has its keys.
+    fn account_of(&self, _cinema: CinemaId) -> Option<&str> {
+        Some(TEST_ACCOUNT)
     }
     /// Whether a payment with this token needs a `return_url`.
     fn may_redirect(&self, token: &str) -> bool {
@@ -118,6 +121,13 @@ pub trait Provider: Send + Sync {
     }
     async fn find_dispute(&self, _payment: Target<'_>) -> Result<Option<Dispute>, ProviderError> {
         Ok(None)
+    }
+    /// The payouts of all accounts that arrived within `span`.
+    async fn payouts(&self, _span: Range<Timestamp>) -> Result<Vec<Payout>, ProviderError> {
+        Ok(Vec::new())
+    }
+    async fn payout_transactions(&self, _payout: &Payout) -> Result<Vec<BalanceTransaction>, ProviderError> {
+        Ok(Vec::new())
     }
     /// Charges an amount under the payment's id. Repeating the call with the same id returns the outcome of the first
     /// call.
@@ -310,6 +320,17 @@ impl Provider for HttpProvider {
             request = request.query(&[("after", after)]);
         }
         self.call(request).await?.ok_or_else(|| missing("list of changes"))
+    }
+
+    async fn payouts(&self, span: Range<Timestamp>) -> Result<Vec<Payout>, ProviderError> {
+        let all: Option<Vec<Payout>> = self.call(self.client.get(format!("{}/v1/payouts", self.url))).await?;
+        let all = all.ok_or_else(|| missing("payouts"))?;
+        Ok(all.into_iter().filter(|payout| span.contains(&payout.arrived_at)).collect())
+    }
+
+    async fn payout_transactions(&self, payout: &Payout) -> Result<Vec<BalanceTransaction>, ProviderError> {
+        let request = self.client.get(format!("{}/v1/payouts/{}/transactions", self.url, payout.id));
+        self.call(request).await?.ok_or_else(|| missing("such payout"))
     }
 }
 

@@ -1,6 +1,7 @@
 //! A payment provider that keeps its charges in memory, and whose responses tests control.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use common::{Money, PaymentId, RefundId};
@@ -8,6 +9,7 @@ use jiff::Timestamp;
 use show::refund_steps::Refunded;
 use show::steps::{Charge, ChargeStatus, ProviderError};
 
+use crate::payments::payouts::{BalanceTransaction, Payout, TEST_ACCOUNT};
 use crate::payments::{Changes, ChargeOptions, ListedCharge, Provider, Target};
 
 /// The provider declines this token, and leaves charges with [`WAITING`] pending. It accepts every other.
@@ -22,6 +24,7 @@ struct Records {
     charges: BTreeMap<PaymentId, (ChargeStatus, Money)>,
     refunds: Vec<(RefundId, PaymentId, i64, Refunded)>,
     loses_responses: bool,
+    payouts: Vec<(Payout, Vec<BalanceTransaction>)>,
     /// The result of new refunds.
     refund_result: Option<Refunded>,
 }
@@ -45,6 +48,13 @@ impl FakeProvider {
     /// Captures a charge that no region knows.
     pub fn capture(&self, id: PaymentId, amount: Money) {
         self.records().charges.insert(id, (ChargeStatus::Succeeded, amount));
+    }
+
+    pub fn pay_out(&self, arrived_at: Timestamp, amount: Money, lines: Vec<BalanceTransaction>) {
+        let (id, account) = (format!("po_{}", arrived_at.as_second()), TEST_ACCOUNT.into());
+        self.records()
+            .payouts
+            .push((Payout { id, account, arrived_at, amount, has_transactions: true }, lines));
     }
 
     /// The number of refunds that the provider has received.
@@ -146,6 +156,20 @@ impl Provider for FakeProvider {
         let records = self.records();
         let found = records.refunds.iter().rfind(|refund| refund.0 == id);
         records.respond(found.map(|refund| refund.3.clone()))
+    }
+
+    async fn payouts(&self, span: Range<Timestamp>) -> Result<Vec<Payout>, ProviderError> {
+        let records = self.records();
+        Ok(records
+            .payouts
+            .iter()
+            .filter(|(made, _)| span.contains(&made.arrived_at))
+            .map(|(made, _)| made.clone())
+            .collect())
+    }
+
+    async fn payout_transactions(&self, payout: &Payout) -> Result<Vec<BalanceTransaction>, ProviderError> {
+        Ok(self.records().payouts.iter().find(|(made, _)| made.id == payout.id).unwrap().1.clone())
     }
 
     async fn changed(&self, _: Timestamp, _: Option<String>) -> Result<Changes, ProviderError> {

@@ -10,11 +10,13 @@ mod client;
 mod config;
 mod disputes;
 mod objects;
+mod payouts;
 mod signature;
 #[cfg(test)]
 mod tests;
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::time::Duration;
 
 use common::{CinemaId, Money, PaymentId, RefundId};
@@ -27,6 +29,7 @@ use show::steps::{Charge, ChargeStatus, ProviderError};
 use self::client::Client;
 pub use self::config::{Account, StripeConfig};
 use self::objects::{Created, Intent, List, Refund, Session};
+use super::payouts::{BalanceTransaction, Payout};
 use super::{Changes, ChargeOptions, HOSTED_PAGE, Provider, ProviderName, Sale, Target};
 
 /// The JSON pointer to the payment's id in a webhook.
@@ -131,8 +134,8 @@ impl Provider for Stripe {
         ProviderName::Stripe
     }
 
-    fn has_account(&self, cinema: CinemaId) -> bool {
-        self.config.account_of(cinema).is_some()
+    fn account_of(&self, cinema: CinemaId) -> Option<&str> {
+        self.config.account_of(cinema)
     }
 
     fn may_redirect(&self, _: &str) -> bool {
@@ -276,6 +279,14 @@ impl Provider for Stripe {
         let id = Some(id.to_string());
         let is_it = |refund: &&Refund| refund.metadata.as_ref().is_some_and(|data| data.marquee_refund == id);
         Ok(refunds_of(client, &intent).await?.iter().find(is_it).map(Refund::state))
+    }
+
+    async fn payouts(&self, span: Range<Timestamp>) -> Result<Vec<Payout>, ProviderError> {
+        payouts::list(self, span).await
+    }
+
+    async fn payout_transactions(&self, payout: &Payout) -> Result<Vec<BalanceTransaction>, ProviderError> {
+        payouts::transactions(self, payout).await
     }
 
     async fn changed(&self, since: Timestamp, after: Option<String>) -> Result<Changes, ProviderError> {

@@ -1,0 +1,94 @@
+//! The movements of money that a journal records, for reports and shifts.
+//!
+//! Invariant: a later entry never changes a movement. A refund that fails, for instance, is reversed by a second one.
+
+use std::collections::BTreeMap;
+
+use common::{PaymentId, UserId};
+use jiff::Timestamp;
+use serde::Serialize;
+
+use crate::{CommandRecord, Event, Method, Show};
+
+/// `refund_failed` reverses a refund, whose amount is then owed. `chargeback` is a lost dispute.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, utoipa::ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum MovementKind {
+    Payment,
+    Refund,
+    RefundFailed,
+    ManualRefund,
+    Chargeback,
+}
+
+#[derive(Clone, Debug)]
+pub struct Movement {
+    pub at: Timestamp,
+    pub by: Option<UserId>,
+    pub kind: MovementKind,
+    pub payment: PaymentId,
+    /// The reference of the payment's reservation.
+    pub reference: Box<str>,
+    pub method: Method,
+    /// In minor units; negative if the money leaves the cinema.
+    pub amount: i64,
+}
+
+/// Collects the movements of one show while its journal is folded.
+#[derive(Default)]
+pub struct Movements {
+    pub all: Vec<Movement>,
+    refunds: usize,
+    charged_back: BTreeMap<PaymentId, i64>,
+}
+
+impl Movements {
+    /// Must be called for every record in order, with the state after the record.
+    pub fn add(&mut self, show: &Show, record: &CommandRecord) {
+        let mut push = |kind, payment: PaymentId, amount: i64| {
+            let Some(paid) =
+                show.payments.get(&payment).filter(|paid| amount != 0 && paid.method != Method::Exchange)
+            else {
+                return;
+            };
+            let (reference, method) = (show.reservation_of(&paid).reference.clone(), paid.method);
+            self.all.push(Movement {
+                at: record.at,
+                by: record.by,
+                kind,
+                payment,
+                reference,
+                method,
+                amount,
+            });
+        };
+        for event in &record.events {
+            match event {
+                Event::PaymentCompleted { payment, .. }
+                | Event::PartPaid { payment }
+                | Event::PaymentUnclaimed { payment, .. } => {
+                    let amount = show.payments.get(payment).map_or(0, |paid| paid.amount);
+                    push(MovementKind::Payment, *payment, amount);
+                }
+                Event::RefundFailed { refund, .. } => {
+                    if let Some(refund) = show.refunds.get(refund) {
+                        push(MovementKind::RefundFailed, show.payment_of(&refund).id, refund.amount);
+                    }
+                }
+                Event::RefundedManually { payment, amount, .. } => {
+                    push(MovementKind::ManualRefund, *payment, -amount)
+                }
+                Event::PaymentDisputed { payment, dispute } => {
+                    let before = self.charged_back.insert(*payment, dispute.charged_back).unwrap_or(0);
+                    push(MovementKind::Chargeback, *payment, before - dispute.charged_back);
+                }
+                _ => {}
+            }
+        }
+        // Several kinds of events start refunds, and all append them to the state.
+        for refund in show.refunds.values().rev().take(show.refunds.len() - self.refunds) {
+            push(MovementKind::Refund, show.payment_of(&refund).id, -refund.amount);
+        }
+        self.refunds = show.refunds.len();
+    }
+}

@@ -1,0 +1,93 @@
+//! The provider's transfers to a company's bank account. A provider needs minutes to list the content of a large payout,
+//! and the content never changes, so the table `payouts` caches it.
+
+use std::time::Duration;
+
+use common::{Money, Problem};
+use jiff::Timestamp;
+use serde::{Deserialize, Serialize};
+use tokio::sync::Mutex;
+use tokio_postgres::types::Json;
+
+use crate::app::{App, db_failed};
+
+/// The name of the test provider's only account.
+pub const TEST_ACCOUNT: &str = "test";
+
+/// How long a request waits for the provider. The import continues after it.
+const IMPORT_WITHIN: Duration = Duration::from_secs(5);
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Payout {
+    pub id: String,
+    pub account: String,
+    pub arrived_at: Timestamp,
+    pub amount: Money,
+    /// Whether the provider can list what the payout contains.
+    pub has_transactions: bool,
+}
+
+/// A change of the balance at the provider. The cache stores this form.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct BalanceTransaction {
+    pub id: String,
+    pub kind: TransactionKind,
+    /// The payment's id as the provider has it.
+    pub payment: Option<String>,
+    /// In minor units of the payout's currency, like `fee`. Negative if it reduces the payout.
+    pub amount: i64,
+    pub fee: i64,
+    /// The positive amount in the customer's currency.
+    pub original: Option<Money>,
+}
+
+/// `refund` and `dispute` include their reversals. `other` belongs to no payment, such as a monthly fee.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum TransactionKind {
+    Payment,
+    Refund,
+    Dispute,
+    Other,
+}
+
+pub(crate) fn unavailable(error: impl std::fmt::Display) -> Problem {
+    tracing::warn!(%error, "cannot read payouts now");
+    Problem::unavailable("provider-unavailable", "the provider has not listed the payouts yet", 5)
+}
+
+/// The content of a payout.
+pub(crate) async fn transactions(app: &App, payout: &Payout) -> Result<Vec<BalanceTransaction>, Problem> {
+    if !payout.has_transactions {
+        return Ok(Vec::new());
+    }
+    if let Some(found) = cached(app, payout).await? {
+        return Ok(found);
+    }
+    let task = tokio::spawn(import(app.clone(), payout.clone()));
+    tokio::time::timeout(IMPORT_WITHIN, task).await.map_err(unavailable)?.map_err(Problem::internal)?
+}
+
+async fn cached(app: &App, payout: &Payout) -> Result<Option<Vec<BalanceTransaction>>, Problem> {
+    let select = "SELECT transactions FROM payouts WHERE account = $1 AND id = $2";
+    let row = app.db().await?.query_opt(select, &[&payout.account, &payout.id]).await.map_err(db_failed)?;
+    let Some(row) = row else { return Ok(None) };
+    Ok(Some(row.try_get::<_, Json<Vec<BalanceTransaction>>>(0).map_err(db_failed)?.0))
+}
+
+async fn import(app: App, payout: Payout) -> Result<Vec<BalanceTransaction>, Problem> {
+    // Repeated requests must not use up the provider's rate limit, which payments need.
+    static ONE_AT_A_TIME: Mutex<()> = Mutex::const_new(());
+    let _turn = tokio::time::timeout(IMPORT_WITHIN, ONE_AT_A_TIME.lock()).await.map_err(unavailable)?;
+    if let Some(found) = cached(&app, &payout).await? {
+        return Ok(found);
+    }
+    let found = app.provider.payout_transactions(&payout).await.map_err(unavailable)?;
+    let insert = "INSERT INTO payouts (account, id, transactions) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING";
+    app.db()
+        .await?
+        .execute(insert, &[&payout.account, &payout.id, &Json(&found)])
+        .await
+        .map_err(db_failed)?;
+    Ok(found)
+}

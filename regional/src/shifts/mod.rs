@@ -1,0 +1,36 @@
+//! Shifts at the counter. A shift is a period in which one cashier is responsible for a drawer. Journals record who moved
+//! cash and when, so sales do not refer to shifts, and any region can sell without the cinema's home region.
+//!
+//! Invariants: a cashier has at most one open shift in a cinema, and a closed shift never changes.
+
+mod http;
+mod model;
+mod report;
+#[cfg(test)]
+mod route_tests;
+mod till;
+
+use common::authz::Permission;
+use utoipa_axum::router::OpenApiRouter;
+use utoipa_axum::routes;
+
+pub use self::till::{check_command, set_up_till};
+use crate::app::App;
+
+pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
+    ("GET", "/v1/cinemas/{id}/till", Permission::Role("payment", "cash")),
+    ("PUT", "/v1/cinemas/{id}/till", Permission::Role("cinema", "write")),
+    ("POST", "/v1/cinemas/{id}/shifts", Permission::Role("payment", "cash")),
+    ("POST", "/v1/shifts/{id}/close", Permission::Role("payment", "cash")),
+    ("GET", "/v1/cinemas/{id}/reports/shifts", Permission::Role("report", "read")),
+    ("GET", "/v1/cinemas/{id}/reports/unassigned-cash", Permission::Role("report", "read")),
+];
+
+pub fn routes() -> OpenApiRouter<App> {
+    OpenApiRouter::new()
+        .routes(routes!(till::read, till::change))
+        .routes(routes!(http::open))
+        .routes(routes!(http::close))
+        .routes(routes!(report::shifts))
+        .routes(routes!(report::unassigned_cash))
+}

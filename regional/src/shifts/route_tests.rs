@@ -1,0 +1,95 @@
+//! Shifts, in one region with a real Postgres.
+
+use serde_json::{Value, json};
+
+use crate::payments::stripe::Stripe;
+use crate::reports::route_tests::Books;
+use crate::testing::box_office::{BoxOffice, Caller};
+use crate::testing::{Answer, TestRegion};
+
+async fn set_cash(books: &Books, cash: &str) {
+    let path = format!("/v1/cinemas/{}/till", books.cinema);
+    assert_eq!(
+        books.office.sign_in("manager").send("PUT", &path, "1", json!({ "cash": cash })).await.body["cash"],
+        cash
+    );
+}
+
+/// A second call for the same seat repeats the requests.
+async fn sell(cashier: &Caller<'_>, seat: &str) -> Answer {
+    let path = format!("/v1/reservations/{}/payments", cashier.reserve_for_guest(seat, None).await.id());
+    cashier.send("POST", &path, seat, json!({ "method": "cash" })).await
+}
+
+async fn open(books: &Books, cashier: &Caller<'_>, float: i64) -> Answer {
+    cashier
+        .send("POST", &format!("/v1/cinemas/{}/shifts", books.cinema), "1", json!({ "opening_float": float }))
+        .await
+}
+
+async fn close(caller: &Caller<'_>, shift: &Answer, counted: i64) -> Answer {
+    caller.send("POST", &format!("/v1/shifts/{}/close", shift.id()), "1", json!({ "counted": counted })).await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_shift_counts_the_cash_of_its_cashier_and_never_changes() {
+    let books = Books::open(Value::Null).await;
+    let (ann, bob) = (books.office.sign_in("employee"), books.office.sign_in("employee"));
+    let earlier = sell(&ann, "A1").await;
+    let (refunds, refund) =
+        (format!("/v1/payments/{}/refunds", earlier.id()), json!({ "amount": 300, "reason": "noise" }));
+
+    set_cash(&books, "shifts").await;
+    assert_eq!(sell(&ann, "A2").await.code(), "no-open-shift");
+    assert_eq!(ann.send("POST", &refunds, "2", refund.clone()).await.code(), "no-open-shift");
+    let cancel = format!("/v1/reservations/{}/cancel", earlier.body["reservation_id"].as_str().unwrap());
+    assert_eq!(ann.send("POST", &cancel, "3", json!({})).await.code(), "no-open-shift");
+    assert_eq!(open(&books, &ann, -1).await.fields(), ["opening_float"]);
+    let shift = open(&books, &ann, 5000).await;
+    assert_eq!(shift.status, 201, "{}", shift.body);
+    assert_eq!(open(&books, &ann, 5000).await.body, shift.body);
+    assert_eq!(open(&books, &ann, 1).await.code(), "wrong-state");
+
+    assert_eq!(sell(&ann, "A2").await.status, 201);
+    assert_eq!(ann.send("POST", &refunds, "2", refund).await.status, 201);
+    ann.buy(&["B1"]).await;
+    assert_eq!(sell(&bob, "A3").await.code(), "no-open-shift");
+    open(&books, &bob, 0).await;
+    assert_eq!(sell(&bob, "A3").await.status, 201);
+
+    assert_eq!(close(&bob, &shift, 0).await.status, 404);
+    let closed = close(&ann, &shift, 5650).await;
+    assert_eq!(closed.body["expected"]["amount"], 5700, "{}", closed.body);
+    assert_eq!(close(&ann, &shift, 5650).await.body, closed.body);
+    assert_eq!(close(&ann, &shift, 5700).await.code(), "wrong-state");
+    assert!(sell(&ann, "A2").await.is_replayed());
+    assert_eq!(sell(&ann, "A4").await.code(), "no-open-shift");
+    assert_eq!(bob.send("POST", &cancel, "3", json!({})).await.status, 200);
+
+    let shifts = books.rows(&books.report("shifts", 0), "expected counted difference late").await;
+    assert_eq!(shifts, json!([[5700, 5650, -50, 0], [null, null, null, null]]));
+    assert_eq!(
+        books.rows(&books.report("unassigned-cash", 0), "payment_id amount").await,
+        json!([[earlier.id(), 1000]])
+    );
+
+    set_cash(&books, "off").await;
+    assert_eq!(sell(&bob, "B2").await.code(), "cash-not-accepted");
+    assert_eq!(open(&books, &ann, 0).await.code(), "cash-not-accepted");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn with_a_real_provider_a_new_german_cinema_takes_no_cash() {
+    let config =
+        json!({ "api_url": "http://127.0.0.1:1", "accounts": { "main": { "secret_key": "sk_test_main" } } });
+    let stripe = Stripe::new(&serde_json::from_value(config).unwrap()).unwrap();
+    let region = TestRegion::start_with(None, Box::new(stripe)).await;
+    let office =
+        BoxOffice { show: common::ShowId::new(region.app.region()), region, provider: Default::default() };
+    for (zone, cash) in [("europe/berlin", "off"), ("Asia/Tokyo", "on")] {
+        let new = json!({ "name": "Rex", "address": "1", "latitude": 0, "longitude": 0, "time_zone": zone, "currency": "EUR" });
+        let cinema = office.sign_in("manager").send("POST", "/v1/cinemas", zone, new).await;
+        let till = office.sign_in("employee").get(&format!("/v1/cinemas/{}/till", cinema.id())).await;
+        assert_eq!(till.body["cash"], cash, "{zone}");
+    }
+}

@@ -1,0 +1,194 @@
+//! Whether a cinema accepts cash, and whether it requires shifts for that.
+
+use axum::extract::State;
+use common::authz::Authorized;
+use common::http::{Json, Path};
+use common::{CinemaId, Currency, Problem, ShowId, UserId};
+use deadpool_postgres::GenericClient;
+use jiff::Timestamp;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+use show::{Command, CommandRequest, Decision, Event, Method, Show, decide};
+use utoipa::ToSchema;
+
+use super::model::Shift;
+use crate::app::{App, db_failed};
+use crate::audit::{self, Line};
+use crate::commands::RequestOrigin;
+use crate::payments::ProviderName;
+
+/// `on`: shifts are optional. `shifts`: cash needs an open shift. `off`: the cinema takes no cash.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum CashMode {
+    On,
+    Shifts,
+    Off,
+}
+
+#[derive(Serialize, ToSchema)]
+pub(super) struct Till {
+    pub cash: CashMode,
+    pub currency: Currency,
+    /// The caller's open shift.
+    pub shift: Option<Shift>,
+}
+
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(examples(json!({"cash": "on"})))]
+pub(super) struct TillSettings {
+    cash: CashMode,
+}
+
+const TILL: &str = "
+SELECT c.currency AS cinema_currency, coalesce(t.cash, 'on') AS cash, s.*
+  FROM cinemas c LEFT JOIN tills t ON t.cinema_id = c.id
+  LEFT JOIN shifts s ON s.cinema_id = c.id AND s.cashier = $2 AND s.closed_at IS NULL
+ WHERE c.id = $1";
+
+async fn find(app: &App, cinema: CinemaId, cashier: Option<UserId>) -> Result<Option<Till>, Problem> {
+    if !cinema.is_home(app.region()) {
+        return Ok(None);
+    }
+    let cashier = cashier.map(|cashier| cashier.0);
+    let row = app.db().await?.query_opt(TILL, &[&cinema.0, &cashier]).await.map_err(|error| {
+        tracing::warn!(%error, "cannot read a till");
+        Problem::unavailable("database-unavailable", "this region's database cannot be reached", 2)
+    })?;
+    let Some(row) = row else { return Ok(None) };
+    Ok(Some(Till {
+        cash: serde_json::from_value(row.get::<_, &str>("cash").into()).map_err(db_failed)?,
+        currency: row.get::<_, &str>("cinema_currency").parse().map_err(db_failed)?,
+        shift: row.get::<_, Option<uuid::Uuid>>("id").map(|_| Shift::stored(&row)).transpose()?,
+    }))
+}
+
+pub(super) async fn get(app: &App, cinema: CinemaId, cashier: Option<UserId>) -> Result<Till, Problem> {
+    find(app, cinema, cashier).await?.ok_or_else(|| app.not_here(cinema.home_tag(), "cinema"))
+}
+
+async fn set(client: &impl GenericClient, cinema: CinemaId, cash: CashMode) -> Result<(), Problem> {
+    let upsert = "INSERT INTO tills (cinema_id, cash) VALUES ($1, $2) ON CONFLICT (cinema_id) DO UPDATE SET cash = excluded.cash";
+    let name = json!(cash);
+    client.execute(upsert, &[&cinema.0, &name.as_str()]).await.map_err(db_failed)?;
+    Ok(())
+}
+
+/// Turns cash off in a new German cinema, unless the platform only simulates payments. German tills need a certified
+/// signing device, for which there is no adapter.
+pub async fn set_up_till(
+    app: &App,
+    client: &impl GenericClient,
+    cinema: CinemaId,
+    zone: &str,
+) -> Result<(), Problem> {
+    if app.provider.name() != ProviderName::Test && ["Europe/Berlin", "Europe/Busingen"].contains(&zone) {
+        set(client, cinema, CashMode::Off).await?;
+    }
+    Ok(())
+}
+
+pub(super) fn cash_is_off() -> Problem {
+    Problem::conflict("cash-not-accepted", "this cinema does not accept cash")
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum CashFlow {
+    In,
+    Out,
+}
+
+/// Checks that the cashier may take or refund cash. Outside the cinema's home region the check passes, because the
+/// counter must continue to sell while that region is lost.
+pub async fn check_cash(
+    app: &App,
+    cinema: CinemaId,
+    cashier: Option<UserId>,
+    flow: CashFlow,
+) -> Result<(), Problem> {
+    match find(app, cinema, cashier).await? {
+        Some(Till { cash: CashMode::Off, .. }) if flow == CashFlow::In => Err(cash_is_off()),
+        Some(Till { cash: CashMode::Shifts, shift: None, .. }) => {
+            Err(Problem::conflict("no-open-shift", "open a shift before you take or refund cash"))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Applies [`check_cash`] to a command of staff that would move cash. A repeated command moves none, so it gets its first
+/// result even after the shift.
+pub async fn check_command(app: &App, show: ShowId, request: &CommandRequest) -> Result<(), Problem> {
+    let flow = match &request.command {
+        Command::StartPayment(start) if start.method == Method::Cash => CashFlow::In,
+        Command::Cancel(cancel) if cancel.by_staff => CashFlow::Out,
+        Command::Refund(_) => CashFlow::Out,
+        _ => return Ok(()),
+    };
+    let cinema = app.engine.leaders.get(show).await?.read(|show| {
+        let Decision::Do(events) = decide(show, request, Timestamp::now()) else { return None };
+        events.iter().any(|event| moves_cash(show, event)).then_some(show.plan.facts.cinema)
+    });
+    match cinema {
+        Some(cinema) => check_cash(app, cinema, request.by, flow).await,
+        None => Ok(()),
+    }
+}
+
+fn moves_cash(show: &Show, event: &Event) -> bool {
+    let is_cash = |payment| show.payments.get(&payment).is_some_and(|paid| paid.method == Method::Cash);
+    match event {
+        Event::PaymentStarted { method, amount, .. } => *method == Method::Cash && *amount > 0,
+        Event::RefundStarted { payment, .. } => is_cash(*payment),
+        Event::MoneyReturned(refund) => is_cash(refund.payment),
+        Event::Canceled(canceled) => canceled.refund.as_ref().is_some_and(|refund| is_cash(refund.payment)),
+        _ => false,
+    }
+}
+
+/// Read the caller's till
+///
+/// Whether the cinema accepts cash, and the caller's open shift.
+#[utoipa::path(
+    get, path = "/v1/cinemas/{id}/till", tag = "shifts", operation_id = "get_till",
+    params(("id" = CinemaId, Path)),
+    responses((status = 200, description = "The till", body = Till))
+)]
+pub(super) async fn read(
+    State(app): State<App>,
+    authorized: Authorized,
+    Path(id): Path<CinemaId>,
+) -> Result<Json<Till>, Problem> {
+    Ok(Json(get(&app, id, authorized.user()).await?))
+}
+
+/// Set how a cinema accepts cash
+///
+/// Applies to all tills of the cinema. Open shifts stay open.
+#[utoipa::path(
+    put, path = "/v1/cinemas/{id}/till", tag = "shifts", operation_id = "set_till",
+    params(("id" = CinemaId, Path)),
+    request_body = TillSettings,
+    responses((status = 200, description = "The caller's till", body = Till))
+)]
+pub(super) async fn change(
+    State(app): State<App>,
+    authorized: Authorized,
+    origin: RequestOrigin,
+    Path(id): Path<CinemaId>,
+    Json(TillSettings { cash }): Json<TillSettings>,
+) -> Result<Json<Till>, Problem> {
+    let before = get(&app, id, authorized.user()).await?;
+    if before.cash != cash {
+        let line =
+            Line::new(app.region(), authorized.user(), origin.address_text(), "till.update", id.to_string());
+        let line = line.before(json!({ "cash": before.cash })).after(json!({ "cash": cash }));
+        let mut client = app.db().await?;
+        let transaction = client.transaction().await.map_err(db_failed)?;
+        set(&transaction, id, cash).await?;
+        audit::put(&transaction, &[line]).await.map_err(db_failed)?;
+        transaction.commit().await.map_err(db_failed)?;
+        app.audit_sender.wake();
+    }
+    Ok(Json(Till { cash, ..before }))
+}
