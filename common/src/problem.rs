@@ -14,7 +14,7 @@ use crate::problem_codes;
 use crate::RegionName;
 
 /// An invalid field of the request.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, utoipa::ToSchema)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, serde::Deserialize, utoipa::ToSchema)]
 pub struct FieldError {
     /// The field's path in the request, such as `seats[0].seat`.
     pub field: String,

@@ -260,6 +260,7 @@ const TABLE: &[Route] = &[
     any("/v1/reservations", Region).writes(Sell),
     any("/v1/reservations/{id}", Show).writes(Sell).optional_keys(&[("PATCH", "")]),
     any("/v1/reservations/{id}/payments", Show).writes(Sell),
+    any("/v1/reservations/{id}/exchange", Show).writes(Sell),
     any("/v1/reservations/{id}/cancel", Show).writes(Sell).optional_keys(&[("POST", "cancel")]),
     any("/v1/reservations/{id}/{*rest}", Show).writes(Sell).optional_keys(&[
         ("POST", "moves"),

@@ -57,6 +57,7 @@ pub struct Texts {
     pub show_canceled: Notice,
     pub show_rescheduled: Notice,
     pub seats_moved: Notice,
+    pub tickets_exchanged: Notice,
     pub parts: Parts,
 }
 

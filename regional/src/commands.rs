@@ -54,8 +54,9 @@ pub struct DryRun {
 }
 
 /// The caller of a command and the trace of the request. For staff also the address.
+#[derive(Serialize, serde::Deserialize)]
 pub struct CallerContext {
-    by: Option<UserId>,
+    pub by: Option<UserId>,
     trace: Option<String>,
     from: Option<String>,
 }

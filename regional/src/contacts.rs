@@ -184,6 +184,28 @@ impl Contacts {
         encrypt(&self.months, address, reservation, starts_at, own.as_ref()).ok_or_else(no_key)
     }
 
+    /// Encrypts the address and the details of the reservation `from` again for `to`. Leaves out a part whose key is not
+    /// available.
+    pub async fn copy(
+        &self,
+        (address, details): (Option<&Contact>, Option<&Contact>),
+        from: ReservationId,
+        to: ReservationId,
+        starts_at: Timestamp,
+        customer: Option<UserId>,
+    ) -> (Option<Contact>, Option<Contact>) {
+        let accounts: BTreeSet<UserId> =
+            customer.filter(|_| address.or(details).is_some()).into_iter().collect();
+        let keys = self.request_keys(&accounts).await;
+        let own = keys.values().next();
+        let address = self.key_for(address, own).and_then(|(key, sealed)| open(&key, from, sealed));
+        let details = self.key_for(details, own).and_then(|(key, sealed)| open_details(&key, from, sealed));
+        (
+            address.and_then(|address| encrypt(&self.months, &address, to, starts_at, own)),
+            details.and_then(|details| encrypt_details(&self.months, &details, to, starts_at, own)),
+        )
+    }
+
     /// Decrypts the contacts of the views whose keys are available. The caller is already authorised to read these
     /// reservations. Keys of other customers' accounts are requested from `global`; while it is unavailable, their
     /// contacts are left out.

@@ -14,10 +14,12 @@ use engine::leaders::LeaderError;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use show::exchange;
 use tonic::Status;
 
 use crate::app::App;
 use crate::gift_codes::BookCall;
+use crate::reservations::exchange::StartExchange;
 
 /// The time limit of a call with all its attempts.
 const TIMEOUT: Duration = Duration::from_secs(6);
@@ -48,6 +50,9 @@ impl Handler for App {
         let envelope: Envelope<Value> = serde_json::from_slice(&body).map_err(invalid)?;
         match envelope.name.as_str() {
             BookCall::NAME => answer::<BookCall>(self, envelope).await,
+            StartExchange::NAME => answer::<StartExchange>(self, envelope).await,
+            exchange::Take::NAME => answer::<exchange::Take>(self, envelope).await,
+            exchange::PutBack::NAME => answer::<exchange::PutBack>(self, envelope).await,
             name => Err(Status::unimplemented(name)),
         }
     }

@@ -26,7 +26,7 @@ pub enum Kind {
 }
 
 impl Kind {
-    pub const ALL: [Self; 10] = [
+    pub const ALL: [Self; 11] = [
         Self::Verify,
         Self::Reset,
         Self::PasswordChanged,
@@ -37,6 +37,7 @@ impl Kind {
         Self::Notice(notices::Kind::ShowCanceled),
         Self::Notice(notices::Kind::ShowRescheduled),
         Self::Notice(notices::Kind::SeatsMoved),
+        Self::Notice(notices::Kind::TicketsExchanged),
     ];
 
     pub fn as_str(self) -> &'static str {

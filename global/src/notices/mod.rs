@@ -27,11 +27,17 @@ pub enum Kind {
     ShowCanceled,
     ShowRescheduled,
     SeatsMoved,
+    TicketsExchanged,
 }
 
 impl Kind {
-    pub const ALL: [Self; 4] =
-        [Self::OrderConfirmed, Self::ShowCanceled, Self::ShowRescheduled, Self::SeatsMoved];
+    pub const ALL: [Self; 5] = [
+        Self::OrderConfirmed,
+        Self::ShowCanceled,
+        Self::ShowRescheduled,
+        Self::SeatsMoved,
+        Self::TicketsExchanged,
+    ];
 
     pub fn as_str(self) -> &'static str {
         match self {
@@ -39,6 +45,7 @@ impl Kind {
             Self::ShowCanceled => "show_canceled",
             Self::ShowRescheduled => "show_rescheduled",
             Self::SeatsMoved => "seats_moved",
+            Self::TicketsExchanged => "tickets_exchanged",
         }
     }
 }

@@ -20,6 +20,7 @@ pub fn of_kind(texts: &'static Texts, kind: Kind) -> &'static language::Notice {
         Kind::ShowCanceled => &texts.show_canceled,
         Kind::ShowRescheduled => &texts.show_rescheduled,
         Kind::SeatsMoved => &texts.seats_moved,
+        Kind::TicketsExchanged => &texts.tickets_exchanged,
     }
 }
 
@@ -190,7 +191,11 @@ mod tests {
             assert_eq!(text.contains(&link), kind != Kind::ShowCanceled, "{text}");
             assert_eq!(text.contains("2027-02-28 18:00"), kind == Kind::ShowRescheduled, "{text}");
             assert_eq!(text.contains("\nTotal: 21.90 EUR\n"), kind == Kind::OrderConfirmed, "{text}");
-            assert_eq!(text.contains("F7"), kind == Kind::SeatsMoved, "{text}");
+            assert_eq!(
+                text.contains("F7"),
+                matches!(kind, Kind::SeatsMoved | Kind::TicketsExchanged),
+                "{text}"
+            );
             assert!(!mail(english(), &valid, "").contains("http"));
             let guest =
                 Notice { user_id: String::new(), address: "ada@example.org".into(), ..notice.clone() };

@@ -11,6 +11,7 @@ use thin_vec::ThinVec;
 
 use super::buyers::Buyers;
 use super::event::{Cancellation, CommandRecord, Created, Event, Rule, ScanPurpose, SeatLine, SeatMove};
+use super::exchange::Exchanges;
 use super::index::{Index, hash};
 use super::keys::{Keys, UsedKey};
 use super::payment::{First, Payment, PaymentStatus, Refund, RefundStatus};
@@ -115,6 +116,7 @@ impl Show {
             more_categories: Vec::new(),
             tickets: Index::default(),
             buyers: Buyers::default(),
+            exchanges: Exchanges::default(),
             seat_holds: SeatHolds::default(),
             admissions: Vec::new(),
             nonces: Index::default(),
@@ -253,6 +255,10 @@ impl Show {
                 }
                 Ok(())
             }
+            Event::ExchangeStarted { .. }
+            | Event::Exchanged { .. }
+            | Event::ExchangeDeclined { .. }
+            | Event::TransferReturned { .. } => self.apply_exchange(event),
             Event::Retaken { reservation } => {
                 let slot = self.slot(*reservation)?;
                 let held = &mut self.reservations[slot];

@@ -29,7 +29,8 @@ impl Show {
         if reservation.status != ReservationStatus::Reserved {
             return 0;
         }
-        reservation.total_minor().saturating_sub(self.paid_minor(reservation)).max(0)
+        let credit = self.trade_in(reservation).map_or(0, |trade_in| trade_in.credit.amount);
+        reservation.total_minor().saturating_sub(self.paid_minor(reservation)).saturating_sub(credit).max(0)
     }
 }
 

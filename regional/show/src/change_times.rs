@@ -18,6 +18,8 @@ impl Show {
             | Event::Created(_)
             | Event::Book(_)
             | Event::StrayReturned { .. }
+            | Event::ExchangeDeclined { .. }
+            | Event::TransferReturned { .. }
             | Event::Blocked { .. }
             | Event::Unblocked { .. }
             | Event::Rescheduled { .. }
@@ -35,6 +37,8 @@ impl Show {
             | Event::Lapsed { reservation }
             | Event::Extended { reservation, .. }
             | Event::SeatsMoved { reservation, .. }
+            | Event::ExchangeStarted { reservation, .. }
+            | Event::Exchanged { reservation, .. }
             | Event::ConfirmationRequested { reservation, .. }
             | Event::Retaken { reservation } => self.reservations.slot(reservation),
             Event::Canceled(cancellation) => {

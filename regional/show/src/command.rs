@@ -5,6 +5,7 @@ use jiff::Timestamp;
 
 use super::contact::Contact;
 use super::event::{CorrectableFacts, Created, Event, Key, Origin, PriceLine};
+use super::exchange::ExchangeCommand;
 use super::payment::Method;
 use crate::{OrderedItem, SeatType, Terms};
 
@@ -74,6 +75,7 @@ pub enum Command {
     /// The present data of the show's cinema and film. Fields that equal the show's change nothing.
     CorrectFacts(CorrectableFacts),
     MoveSeats(MoveSeats),
+    Exchange(Box<ExchangeCommand>),
     /// Sends the confirmation of a paid reservation again. `contact` replaces the reservation's contact first.
     RequestConfirmation {
         reservation: ReservationId,

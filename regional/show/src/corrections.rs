@@ -171,7 +171,7 @@ fn customer_may_move(show: &Show, reservation: &Reservation, now: Timestamp) -> 
 fn same_price(show: &Show, line: &Line, to: u32) -> Result<(), Refusal> {
     let price = |seat: u32| show.plan.price(seat, show.category(line.category));
     if price(to).is_none() || price(to) != price(line.seat) {
-        return Err(Refusal::WrongState("a new seat has another price; cancel the ticket and book again"));
+        return Err(Refusal::WrongState("a new seat has another price; exchange the ticket instead"));
     }
     Ok(())
 }

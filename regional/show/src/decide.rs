@@ -13,9 +13,10 @@ use super::command::{
 };
 use super::corrections::{self, kept_price};
 use super::event::{Before, Cancellation, Event, Origin, Rule, ScanPurpose, SeatLine};
+use super::exchange;
 use super::manage;
 use super::moment::Moment;
-use super::money::quote;
+use super::money::{Quote, quote};
 use super::order::{self, order_items, within_category_limits};
 use super::payment::{DisputeStatus, Method, Payment, PaymentStatus, RefundStatus};
 use super::slab::{Slot, WithId};
@@ -48,7 +49,7 @@ pub fn decide(show: &Show, request: &CommandRequest, now: Timestamp) -> Decision
         }
         _ if show.book.is_some() => Err(Refusal::WrongState("this id does not belong to a show")),
         Command::Voucher(command) => super::vouchers::decide(show, *command, now),
-        Command::Reserve(command) => reserve(show, command, by, now),
+        Command::Reserve(command) => reserve(show, command, 0, by, now),
         Command::ChangeSeats(command) => change_seats(show, command, by, now),
         Command::ChangeItems { reservation, items } => order::change_items(show, *reservation, items, now),
         Command::HandOutItems { reservation } => order::hand_out(show, *reservation, by),
@@ -71,6 +72,7 @@ pub fn decide(show: &Show, request: &CommandRequest, now: Timestamp) -> Decision
         Command::Unblock { seats } => manage::unblock(show, seats),
         Command::ChangeShow(command) => manage::change(show, command, now),
         Command::CorrectFacts(wanted) => Ok(corrections::correct_facts(show, wanted, now)),
+        Command::Exchange(command) => exchange::decide(show, command, by, now),
         Command::MoveSeats(command) => corrections::move_seats(show, command, by, now),
         Command::RequestConfirmation { reservation, contact } => {
             corrections::request_confirmation(show, *reservation, contact.as_ref())
@@ -114,9 +116,11 @@ pub fn due(show: &Show, now: Timestamp) -> Vec<Event> {
     show.deadlines.iter().take_while(|(deadline, _)| deadline.time() <= now).flat_map(ends).collect()
 }
 
-fn reserve(
+/// `given_back`: the number of seats in this show that the customer exchanges for the new ones.
+pub(super) fn reserve(
     show: &Show,
     command: &Reserve,
+    given_back: usize,
     by: Option<UserId>,
     now: Timestamp,
 ) -> Result<Vec<Event>, Refusal> {
@@ -140,8 +144,10 @@ fn reserve(
     let had = had(show, customer, now);
     let held_since = had.held_since;
     let checks: Checks<'_> = &[
-        (Rule::SeatLimit, &|| within_limit(show, had.seats + seats.len())),
-        (Rule::AddressLimit, &|| within_address_limit(show, customer, origin, seats.len())),
+        (Rule::SeatLimit, &|| within_limit(show, had.seats.saturating_sub(given_back) + seats.len())),
+        (Rule::AddressLimit, &|| {
+            within_address_limit(show, customer, origin, seats.len().saturating_sub(given_back))
+        }),
         (Rule::HoldLimit, &|| {
             within_hold_limit(show, held_since, now)?;
             within_share_of_hall(show, customer, origin, now)?;
@@ -569,6 +575,10 @@ fn capture(
     if amount < show.due_minor(&reservation) {
         return vec![Event::PartPaid { payment }];
     }
+    if show.trade_in(&reservation).is_some() && payment != exchange::payment_id(reservation.id) {
+        let rest = (reservation.total_minor() - show.paid_minor(&reservation) - amount).max(0);
+        return vec![Event::PartPaid { payment }, exchange::start_payment(reservation.id, rest)];
+    }
     // The order may have become cheaper than its partial payments.
     let excess = (show.paid_minor(&reservation) - reservation.total_minor()).max(0);
     let refunds = spread(show, &reservation, excess, refund_ids(RefundId::new(show.id(), now, chance)));
@@ -584,6 +594,7 @@ fn capture(
 /// the show has not begun.
 fn can_retake(show: &Show, reservation: &Reservation, payment: WithId<'_, Payment>, now: Timestamp) -> bool {
     reservation.status == ReservationStatus::Expired
+&& show.trade_in(reservation).is_none()
         // The uses of its vouchers were returned.
         && reservation.given_up.iter().all(|line| line.discount == 0)
         && reservation.total_minor() == payment.amount
@@ -641,7 +652,12 @@ fn settle_payment(
             Ok(vec![Event::PaymentPending { payment: id }])
         }
         (Outcome::Failed { reason, declined }, PaymentStatus::Pending) => {
-            Ok(vec![Event::PaymentFailed { payment: id, reason: reason.clone(), declined: *declined }])
+            let mut events =
+                vec![Event::PaymentFailed { payment: id, reason: reason.clone(), declined: *declined }];
+            if payment.method == Method::Exchange {
+                events.extend(exchange::roll_back(show, reservation, refund));
+            }
+            Ok(events)
         }
         _ => Ok(Vec::new()),
     }
@@ -662,15 +678,27 @@ fn cancel(show: &Show, command: &Cancel, by: Option<UserId>, now: Timestamp) -> 
         ReservationStatus::Refunded => return Err(Refusal::WrongState("the reservation is refunded")),
     }
     no_payment_under_way(show, &reservation)?;
-    let lines = chosen(show, &reservation, command.seats.as_deref())?;
+    let by_staff = acts_as_staff(command.by_staff, by, reservation.customer);
+    let (canceled, quote) = cancellation(show, reservation, command.seats.as_deref(), by_staff, by, now)?;
+    Ok(with_refunds(canceled, spread(show, &reservation, quote.refund, refund_ids(command.refund))))
+}
+
+/// Checks the cancellation of seats of a live reservation. Returns it without its refund, and the amount to refund.
+pub(super) fn cancellation(
+    show: &Show,
+    reservation: WithId<'_, Reservation>,
+    names: Option<&[String]>,
+    by_staff: bool,
+    by: Option<UserId>,
+    now: Timestamp,
+) -> Result<(Cancellation, Quote), Refusal> {
+    let lines = chosen(show, &reservation, names)?;
     let admitted =
         |seat: u32| reservation.tickets().any(|t| t.seat == seat && t.status == TicketStatus::Admitted);
-    let by_staff = acts_as_staff(command.by_staff, by, reservation.customer);
     if !by_staff && lines.iter().any(|line| admitted(line.seat)) {
         return Err(Refusal::WrongState("a ticket of it was used"));
     }
-    let amount = quote(show, &reservation, &lines, by_staff, now)?.refund;
-    let refunds = spread(show, &reservation, amount, refund_ids(command.refund));
+    let quote = quote(show, &reservation, &lines, by_staff, now)?;
     let kept = reservation.seats.iter().filter(|line| !lines.contains(line));
     let kept: Vec<u32> = kept.map(|line| line.seat).collect();
     no_companion_alone(show, &kept)?;
@@ -678,10 +706,7 @@ fn cancel(show: &Show, command: &Cancel, by: Option<UserId>, now: Timestamp) -> 
     let keeps_fees = !by_staff && reservation.has_tickets() && reservation.order.is_some();
     let by_other = by_staff || (by.is_some() && !is_same(by, reservation.customer));
     let was = by_other.then(|| Before { status: reservation.status, seats: numbers(&reservation.seats) });
-    Ok(with_refunds(
-        Cancellation { reservation: reservation.id, seats, refund: None, was, keeps_fees },
-        refunds,
-    ))
+    Ok((Cancellation { reservation: reservation.id, seats, refund: None, was, keeps_fees }, quote))
 }
 
 /// The lines of a reservation with these seat names; without names, all of them.

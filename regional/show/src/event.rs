@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 
 use super::book::BookEvent;
 use super::contact::Contact;
+use super::exchange::{Share, TradeIn};
 use super::payment::Method;
 use super::price_rules::ShowFormat;
 use super::seating::SeatNumber;
@@ -279,6 +280,29 @@ written_and_read! {
             moves: Vec<SeatMove>,
             reason: String,
         },
+        /// The reservation replaces other tickets. Their value counts towards its total.
+        ExchangeStarted {
+            reservation: ReservationId,
+            trade_in: Box<TradeIn>,
+        },
+        /// Money of the reservation was transferred to `payment` of `successor`, which may belong to another show. The
+        /// cancellation of the seats follows.
+        Exchanged {
+            reservation: ReservationId,
+            successor: ReservationId,
+            payment: PaymentId,
+            shares: Vec<Share>,
+        },
+        /// Nothing was or will be transferred to this payment of a successor.
+        ExchangeDeclined {
+            payment: PaymentId,
+        },
+        /// `refund` of a successor's `payment` returned transferred money. The refunds of the shares follow.
+        TransferReturned {
+            payment: PaymentId,
+            refund: RefundId,
+            shares: Vec<Share>,
+        },
         /// Staff requested the confirmation again, after they corrected the customer's address if there is a
         /// new contact.
         ConfirmationRequested {
@@ -364,6 +388,10 @@ impl Event {
             | Self::PaymentCompleted { .. }
             | Self::PartPaid { .. }
             | Self::MoneyReturned(_)
+            | Self::ExchangeStarted { .. }
+            | Self::Exchanged { .. }
+            | Self::ExchangeDeclined { .. }
+            | Self::TransferReturned { .. }
             | Self::PaymentFailed { .. }
             | Self::PaymentUnclaimed { .. }
             | Self::StrayReturned { .. }

@@ -6,7 +6,7 @@
 
 mod orders;
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use common::{PaymentId, RefundId, ReservationId, TicketId};
 use jiff::{SignedDuration, Timestamp};
@@ -73,6 +73,19 @@ struct Charge {
     back: i64,
     /// The sum of the failed refunds, as far as later ones have not settled it.
     owed: i64,
+    /// What pays for other reservations since exchanges.
+    transferred: i64,
+}
+
+impl Charge {
+    /// The part that was not transferred.
+    fn own(&self) -> i64 {
+        self.amount.saturating_sub(self.transferred)
+    }
+
+    fn is_spent(&self) -> bool {
+        self.back == self.own()
+    }
 }
 
 struct Back {
@@ -98,6 +111,9 @@ pub struct Ledger {
     bookings: BTreeMap<ReservationId, Booking>,
     charges: BTreeMap<PaymentId, Charge>,
     backs: BTreeMap<RefundId, Back>,
+    /// What remains transferred to each payment of an exchange.
+    transfers: BTreeMap<PaymentId, i64>,
+    returned_transfers: BTreeSet<RefundId>,
     /// Whether each ticket was admitted.
     tickets: BTreeMap<TicketId, bool>,
     gift_codes: BookLedger,
@@ -129,11 +145,14 @@ impl Ledger {
     /// differences from the fold.
     pub fn finish(mut self, show: &Show) -> Vec<(Fault, String)> {
         for (id, charge) in &self.charges {
-            let accounted = charge.back.saturating_add(charge.owed);
+            let accounted = charge.back.saturating_add(charge.owed).saturating_add(charge.transferred);
             if charge.money == Money::Taken && charge.unclaimed && accounted != charge.amount {
                 let amount = charge.amount;
                 let why = format!("{id} paid for nothing, but {accounted} of {amount} is refunded or owed");
                 self.found.push((Fault::Payment, why));
+            }
+            if show.payments.get(id).is_some_and(|payment| payment.transferred() != charge.transferred) {
+                self.found.push((Fault::Fold, format!("{id} folds to another transferred amount")));
             }
             let status = show.payments.get(id).map(|payment| payment.status);
             let taken = matches!(
@@ -329,6 +348,7 @@ impl Ledger {
                     unclaimed: false,
                     back: 0,
                     owed: 0,
+                    transferred: 0,
                 };
                 if self.charges.insert(*payment, charge).is_some() {
                     self.wrong(Fault::Payment, format!("{payment} is started twice"));
@@ -342,6 +362,22 @@ impl Ledger {
                     if self.booking(id).had_tickets {
                         self.wrong(Fault::Payment, format!("{payment} pays a part of {id}, which is paid"));
                     }
+                }
+            }
+            Event::ExchangeDeclined { payment } => self.open_transfer(*payment),
+            Event::Exchanged { reservation, payment, shares, .. } => {
+                self.live(*reservation, "is exchanged");
+                self.open_transfer(*payment);
+                for share in shares {
+                    self.transfer(share.payment, *payment, share.amount);
+                }
+            }
+            Event::TransferReturned { payment, refund, shares } => {
+                if !self.returned_transfers.insert(*refund) {
+                    self.wrong(Fault::Payment, format!("{refund} returns a transfer twice"));
+                }
+                for share in shares {
+                    self.transfer(share.payment, *payment, share.amount.saturating_neg());
                 }
             }
             Event::MoneyReturned(back) => self.give_back(back.refund, back.payment, back.amount),
@@ -372,11 +408,10 @@ impl Ledger {
                 self.give_back(*refund, *payment, *amount);
                 let charge = self.charges.get(payment);
                 // Refunding a payment that paid for nothing releases no seats.
-                let whole = charge.filter(|charge| charge.back == charge.amount && !charge.unclaimed);
+                let whole = charge.filter(|charge| charge.is_spent() && !charge.unclaimed);
                 let whole = whole.map(|charge| charge.reservation);
                 let is_refunded = |booking: &Booking| {
-                    booking.paid_by.is_some()
-                        && self.charges_of(booking).all(|charge| charge.back == charge.amount)
+                    booking.paid_by.is_some() && self.charges_of(booking).all(Charge::is_spent)
                 };
                 if let Some(id) = whole.filter(|id| self.bookings.get(id).is_some_and(is_refunded)) {
                     self.end(id, *release);
@@ -435,13 +470,33 @@ impl Ledger {
         }
     }
 
+    fn open_transfer(&mut self, to: PaymentId) {
+        if self.transfers.insert(to, 0).is_some() {
+            self.wrong(Fault::Payment, format!("the exchange for {to} is decided twice"));
+        }
+    }
+
+    /// A negative amount returns transferred money.
+    fn transfer(&mut self, from: PaymentId, to: PaymentId, amount: i64) {
+        let (Some(charge), Some(sum)) = (self.charges.get_mut(&from), self.transfers.get_mut(&to)) else {
+            return self.wrong(Fault::Payment, format!("there is no transfer from {from} to {to}"));
+        };
+        charge.transferred = charge.transferred.saturating_add(amount);
+        *sum = sum.saturating_add(amount);
+        let is_covered =
+            charge.money == Money::Taken && charge.back.saturating_add(charge.owed) <= charge.own();
+        if !is_covered || charge.transferred < 0 || *sum < 0 {
+            self.wrong(Fault::Payment, format!("{amount} cannot be transferred from {from} to {to}"));
+        }
+    }
+
     fn charges_of<'a>(&'a self, booking: &'a Booking) -> impl Iterator<Item = &'a Charge> {
         booking.payments.iter().filter_map(|id| self.charges.get(id))
     }
 
     /// The money of a reservation that is neither refunded nor owed.
     fn kept(&self, booking: &Booking) -> i64 {
-        let kept = |charge: &Charge| charge.amount.saturating_sub(charge.back).saturating_sub(charge.owed);
+        let kept = |charge: &Charge| charge.own().saturating_sub(charge.back).saturating_sub(charge.owed);
         self.charges_of(booking).map(kept).fold(0, i64::saturating_add)
     }
 
@@ -478,7 +533,7 @@ impl Ledger {
             return self.wrong(Fault::Payment, format!("{refund} refunds {payment}, which does not exist"));
         };
         charge.back = charge.back.saturating_add(amount);
-        let (back, whole, taken) = (charge.back, charge.amount, charge.money == Money::Taken);
+        let (back, whole, taken) = (charge.back, charge.own(), charge.money == Money::Taken);
         // Before money was owed, a cancellation could refund again what the provider had refused.
         charge.owed = charge.owed.min(whole.saturating_sub(back)).max(0);
         if !taken || amount <= 0 || back > whole {

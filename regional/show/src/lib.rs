@@ -19,6 +19,7 @@ mod contact;
 mod corrections;
 mod decide;
 mod event;
+pub mod exchange;
 mod index;
 mod keys;
 pub mod ledger;

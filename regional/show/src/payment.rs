@@ -99,6 +99,8 @@ pub(super) struct Details {
     pub owed: i64,
     /// The manual refunds, which are part of `refunded`.
     pub refunded_manually: i64,
+    /// See [`Payment::transferred`].
+    pub transferred: i64,
     pub dispute: Option<Dispute>,
 }
 
@@ -141,14 +143,19 @@ impl Payment {
         self.status == PaymentStatus::Pending
     }
 
-    /// What the cinema keeps at present: neither refunded nor owed.
+    /// What the cinema keeps at present: neither refunded, owed nor transferred.
     pub fn remainder(&self) -> i64 {
         self.refundable().saturating_sub(self.owed())
     }
 
     /// What staff can refund: the remainder and what is owed.
     pub fn refundable(&self) -> i64 {
-        self.amount.saturating_sub(self.refunded)
+        self.amount.saturating_sub(self.refunded).saturating_sub(self.transferred())
+    }
+
+    /// The part that pays for another reservation since an exchange. It is refunded through that reservation.
+    pub fn transferred(&self) -> i64 {
+        self.details.as_ref().map_or(0, |details| details.transferred)
     }
 
     /// Money that belongs to the customer although no refund is under way, because the provider rejected it. Staff

@@ -12,6 +12,7 @@ use super::book::Book;
 use super::buyers::Buyers;
 use super::contact::Contact;
 use super::event::{Origin, Rule, ScanPurpose, SeatLine};
+use super::exchange::Exchanges;
 use super::index::{Index, hash};
 use super::keys::Keys;
 use super::moment::Moment;
@@ -314,6 +315,7 @@ pub struct Show {
     /// The reservation of each ticket, and the ticket's index in it.
     pub(super) tickets: Index<(Slot, u32)>,
     pub(super) buyers: Buyers,
+    pub(super) exchanges: Exchanges,
     pub(super) seat_holds: SeatHolds,
     /// All scans of tickets; `nonces` finds them by nonce.
     pub(super) admissions: Vec<Admission>,

@@ -49,7 +49,7 @@ pub struct Notice {
     pub was_starts_at: Option<String>,
     pub cinema: String,
     pub seats: Vec<String>,
-    /// The seats that were replaced, if staff moved the customer.
+    /// The seats that were replaced in a move or an exchange.
     pub was_seats: Vec<String>,
     /// The total of the order, such as `12.50 EUR`.
     pub total: String,
@@ -80,7 +80,12 @@ pub fn notices(show: &Show, audited: &PositionedRecord) -> Vec<Notice> {
             Event::PaymentCompleted { payment, .. } => {
                 let paid = show.payments.get(payment).map(|payment| show.reservation_of(payment.value()));
                 let to_notice = |paid| notice(show, paid, "order_confirmed", id(PURPOSE), group.at, |_| true);
-                paid.and_then(to_notice).into_iter().collect()
+                let trade_in = paid.and_then(|paid| show.trade_in(&paid));
+                let adapt = |notice: Notice| match trade_in {
+                    Some(old) => Notice { kind: "tickets_exchanged", was_seats: old.seats.clone(), ..notice },
+                    None => notice,
+                };
+                paid.and_then(to_notice).map(adapt).into_iter().collect()
             }
             // Without an actor the system canceled the reservation, which it does only after the whole show was
             // canceled.

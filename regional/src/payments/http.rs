@@ -22,7 +22,7 @@ use super::action;
 use super::saga::{self, Progress, SettlementError};
 use super::view::{PaymentAction, PaymentView, RefundView};
 use super::webhook;
-use super::{ProviderName, owed, refund_list};
+use super::{ProviderName, owed, refund_list, transfer};
 use crate::app::{App, db_failed};
 use crate::commands::{
     CallerContext, CommandOutcome, DryRun, ErrorResponse, RequestOrigin, mark_replayed, send_command,
@@ -163,6 +163,12 @@ async fn pay(
 }
 
 fn check(body: &NewPayment) -> Result<(), Problem> {
+    if body.method == Method::Exchange {
+        return Err(Problem::invalid(
+            "method",
+            "must not be `exchange`; exchange the old reservation instead",
+        ));
+    }
     body.return_url.as_deref().map(action::check_return_url).transpose()?;
     let usable =
         |token: &str| (1..=255).contains(&token.len()) && token.bytes().all(|b| b.is_ascii_graphic());
@@ -183,6 +189,10 @@ async fn carry_out(
     return_url: Option<&str>,
 ) -> Result<Response, ErrorResponse> {
     let CommandOutcome { handle, group, repeated } = send_command(app, id.show(), request).await?;
+    if let Some(group) = &group {
+        transfer::settle_started(app, &handle, &group.events).await;
+        saga::execute_refunds(app, &handle, &group.events, repeated).await;
+    }
     let payment = group.as_deref().and_then(|group| started(&handle, group));
     let payment = payment.ok_or_else(|| Problem::internal("a payment left no event"))?;
     if payment.first().is_some() {

@@ -21,6 +21,7 @@ mod route_tests;
 pub mod saga;
 mod stray;
 pub mod stripe;
+pub(crate) mod transfer;
 pub mod view;
 mod webhook;
 

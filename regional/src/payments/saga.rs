@@ -9,7 +9,7 @@ use show::steps::{Call, Next, ProviderError, Steps, goes_back_by_provider};
 use show::{Command, CommandRequest, Event, Method, Outcome, Owned, Payment, RefundStatus, WithId};
 
 use super::provider::Sale;
-use super::{ChargeOptions, Target, stray};
+use super::{ChargeOptions, Target, stray, transfer};
 use crate::app::App;
 use crate::gift_codes;
 
@@ -119,6 +119,9 @@ async fn run_steps(
     return_url: Option<&str>,
     (mut steps, mut call): (Steps, Call),
 ) -> Result<Progress, SettlementError> {
+    if payment.method == Method::Exchange {
+        return Ok(Progress { handle: transfer::settle(app, handle, payment.id).await?, action_url: None });
+    }
     let (amount, token) = (money(handle, payment.amount), payment.token().unwrap_or_default());
     loop {
         let call_result = match call {
@@ -190,6 +193,9 @@ pub async fn journal(app: &App, payment: PaymentId, outcome: Outcome) -> Result<
     {
         app.metrics.payment(status, amount);
     }
+    if let CommandResult::Done { group, .. } = &answer {
+        transfer::settle_started(app, &handle, &group.events).await;
+    }
     // A webhook may also be about a pending refund of the payment.
     let open: Vec<RefundId> = handle.read(|show| {
         let open = show.refunds.values().filter(|r| r.is_open() && show.payment_of(r).id == payment);
@@ -259,7 +265,9 @@ pub async fn execute_refund(
     if refund.status != RefundStatus::Pending {
         return Ok(());
     }
-    let refunded = if payment.method == Method::GiftCard {
+    let refunded = if payment.method == Method::Exchange {
+        transfer::refund(app, handle, &payment, &refund).await?
+    } else if payment.method == Method::GiftCard {
         gift_codes::payments::put_back(app, handle, refund.id, payment.id, refund.amount).await?
     } else if goes_back_by_provider(&payment) {
         let steps = if is_repeated { RefundSteps::settle() } else { RefundSteps::send() };

@@ -248,6 +248,8 @@ impl Touched {
             Event::Led { .. }
             | Event::Book(_)
             | Event::StrayReturned { .. }
+            | Event::ExchangeDeclined { .. }
+            | Event::TransferReturned { .. }
             | Event::Blocked { .. }
             | Event::Unblocked { .. } => {}
             Event::Created(_)
@@ -265,6 +267,8 @@ impl Touched {
             | Event::Lapsed { reservation }
             | Event::Extended { reservation, .. }
             | Event::SeatsMoved { reservation, .. }
+            | Event::ExchangeStarted { reservation, .. }
+            | Event::Exchanged { reservation, .. }
             | Event::ConfirmationRequested { reservation, .. }
             | Event::Retaken { reservation } => mark(&mut self.reservations, *reservation, false),
             Event::PaymentStarted { payment, .. } => mark(&mut self.payments, *payment, true),

@@ -25,7 +25,7 @@ use super::requests::{
     wanted,
 };
 use super::view::ReservationView;
-use super::{access, corrections, items, list, receipts};
+use super::{access, corrections, exchange, items, list, receipts};
 use crate::app::App;
 use crate::commands::{
     CallerContext, CommandOutcome, DryRun, ErrorResponse, RequestOrigin, mark_replayed, send_command,
@@ -46,6 +46,7 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/reservations/{id}/handout", Permission::Role("reservation", "correct")),
     ("GET", "/v1/reservations/{id}/receipts", Permission::OwnerOr("reservation", "read")),
     ("POST", "/v1/reservations/{id}/cancel", Permission::OwnerOr("reservation", "cancel")),
+    ("POST", "/v1/reservations/{id}/exchange", Permission::OwnerOr("reservation", "cancel")),
     ("POST", "/v1/reservations/{id}/moves", Permission::OwnerOr("reservation", "correct")),
     ("POST", "/v1/reservations/{id}/confirmation", Permission::Role("reservation", "correct")),
 ];
@@ -59,6 +60,7 @@ pub fn routes() -> OpenApiRouter<App> {
         .routes(routes!(items::hand_out))
         .routes(routes!(receipts::list))
         .routes(routes!(cancel))
+        .routes(routes!(exchange::exchange))
         .routes(routes!(corrections::move_seats))
         .routes(routes!(corrections::confirm))
 }
@@ -67,7 +69,7 @@ pub fn routes() -> OpenApiRouter<App> {
 const REFERENCE: &[u8; 31] = b"23456789ABCDEFGHJKLMNPQRSTUVWXY";
 
 /// Generates a reference of eight characters. It has 39 bits, and is looked up together with the show.
-fn reference() -> String {
+pub(super) fn reference() -> String {
     (0..8).map(|_| char::from(REFERENCE[rand::random_range(0..REFERENCE.len())])).collect()
 }
 

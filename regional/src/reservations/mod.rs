@@ -8,6 +8,7 @@ pub mod breakdown;
 mod correction_tests;
 mod corrections;
 pub(crate) mod details;
+pub(crate) mod exchange;
 #[cfg(test)]
 mod export_tests;
 pub(crate) mod filter;

@@ -8,7 +8,7 @@ use show::{OrderedItem, SeatSelection, SeatType};
 use utoipa::ToSchema;
 
 /// The maximum number of seats in a request.
-const MAX_SEATS: usize = 100;
+pub(super) const MAX_SEATS: usize = 100;
 /// The maximum length of a seat's name, in characters.
 const MAX_NAME: usize = 32;
 

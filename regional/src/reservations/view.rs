@@ -58,6 +58,12 @@ pub struct ReservationView {
     /// The encrypted name, phone number and metadata.
     #[serde(skip)]
     pub sealed_details: Option<Contact>,
+    /// The reservation whose tickets this one replaces once it is paid.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub exchanged_from: Option<ReservationId>,
+    /// The reservation for which tickets of this one were exchanged last.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub exchanged_to: Option<ReservationId>,
     pub payments: Vec<PaymentId>,
     pub tickets: Vec<TicketBrief>,
     /// The rules that staff overrode for this reservation.
@@ -137,6 +143,8 @@ impl ReservationView {
             contact_phone: None,
             metadata: BTreeMap::new(),
             sealed_details: reservation.details.clone(),
+            exchanged_from: show.trade_in(&reservation).map(|old| old.reservation),
+            exchanged_to: show.successor(&reservation),
             payments: show.payments_of(&reservation).map(|payment| payment.id).collect(),
             tickets: reservation
                 .tickets()
@@ -207,6 +215,11 @@ pub struct StoredDetails {
     /// The amount due of a held reservation, if it is not the total.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     due: Option<i64>,
+    /// The reservations before and after an exchange.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    from: Option<ReservationId>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    to: Option<ReservationId>,
 }
 
 impl StoredDetails {
@@ -222,6 +235,8 @@ impl StoredDetails {
             p: show.payments_of(&reservation).map(|payment| payment.id).collect(),
             t: reservation.tickets().map(|t| (t.id, name(t.seat), t.status)).collect(),
             w: reservation.waivers.to_vec(),
+            from: show.trade_in(&reservation).map(|old| old.reservation),
+            to: show.successor(&reservation),
             b: breakdown(show, &reservation),
             h: reservation.order.as_ref().and_then(|order| order.handed_out_at),
             due: Some(show.due_minor(&reservation)).filter(|due| {
@@ -291,6 +306,8 @@ impl From<Stored> for ReservationView {
             contact_phone: None,
             metadata: BTreeMap::new(),
             sealed_details: stored.details,
+            exchanged_from: stored.rest.from,
+            exchanged_to: stored.rest.to,
             payments: stored.rest.p,
             tickets: stored
                 .rest

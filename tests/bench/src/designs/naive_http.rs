@@ -204,6 +204,8 @@ impl Naive {
             contact_phone: None,
             metadata: Default::default(),
             sealed_details: None,
+            exchanged_from: None,
+            exchanged_to: None,
             payments: Vec::new(),
             tickets: Vec::new(),
             waivers: Vec::new(),

@@ -475,6 +475,9 @@ impl Slow {
             Command::RequestConfirmation { reservation, contact } => {
                 self.against_confirming(*reservation, contact.is_some(), &mut reasons);
             }
+            Command::Exchange(_) => {
+                unreachable!("exchanges involve two shows, and have their own random test")
+            }
             Command::CancelShow { .. } => reasons.already = self.canceled,
             Command::CancelRest { .. } => {
                 if !self.canceled {
@@ -828,7 +831,7 @@ impl Slow {
             let Some(line) = booking.seats.iter().find(|line| line.0 == *from) else { continue };
             let prices = self.price(from, &line.1).zip(self.price(to, &line.1));
             if prices.is_none_or(|(old, new)| old != new) {
-                refuse("a new seat has another price; cancel the ticket and book again");
+                refuse("a new seat has another price; exchange the ticket instead");
             }
         }
     }
@@ -1257,6 +1260,9 @@ impl Slow {
                 if let Some(contact) = contact {
                     self.booking(*reservation).contact = Some(contact.clone());
                 }
+            }
+            Command::Exchange(_) => {
+                unreachable!("exchanges involve two shows, and have their own random test")
             }
             Command::CancelShow { .. } => self.canceled = true,
             Command::CancelRest { limit, .. } => self.cancels_the_rest(*limit, events, now)?,

@@ -1,0 +1,109 @@
+//! Payments with the value of exchanged tickets, and their refunds ([`show::exchange`]). The leader of the old show takes
+//! the place of the provider.
+//!
+//! Invariant: such a payment ends only with the old show's committed decision. Until then the reconciler repeats the call.
+
+use common::{PaymentId, RefundId, ShowId, UserId};
+use engine::leaders::{CommandResult, LeaderError, ShowHandle};
+use jiff::Timestamp;
+use show::exchange::{ExchangeCommand, PutBack, Take};
+use show::refund_steps::Refunded;
+use show::{Command, CommandRequest, Event, Method, Outcome, Owned, Payment, Refund};
+
+use super::saga;
+use crate::app::App;
+use crate::forward::{self, Call};
+
+/// Completes the exchange whose payment these committed events started, if any.
+pub async fn settle_started(app: &App, handle: &ShowHandle, events: &[Event]) {
+    for event in events {
+        if let Event::PaymentStarted { payment, method: Method::Exchange, .. } = event
+            && let Err(stuck) = settle(app, handle, *payment).await
+        {
+            tracing::warn!(%payment, %stuck, "cannot complete an exchange now, the reconciler will retry");
+        }
+    }
+}
+
+/// Gets the old show's decision on a pending payment, and journals it.
+pub(super) async fn settle(
+    app: &App,
+    handle: &ShowHandle,
+    payment: PaymentId,
+) -> Result<ShowHandle, LeaderError> {
+    let Some(take) = handle.read(|show| show.take_for(payment)) else { return Ok(handle.clone()) };
+    let outcome = if forward::call(app, take.trade_in.reservation.show(), &take).await? {
+        Outcome::Completed
+    } else {
+        Outcome::Failed { reason: "tickets_not_exchangeable".into(), declined: false }
+    };
+    let show = payment.show();
+    let command =
+        Command::SettlePayment { payment, outcome, chance: rand::random(), refund: refund_id(show) };
+    Ok(execute(app, show, command, None).await?.0)
+}
+
+/// Passes a refund on to the payments of the old reservation.
+pub(super) async fn refund(
+    app: &App,
+    handle: &ShowHandle,
+    payment: &Owned<Payment>,
+    refund: &Owned<Refund>,
+) -> Result<Refunded, LeaderError> {
+    let old = handle.read(|show| show.trade_in(&show.reservation_of(payment)).map(|old| old.reservation));
+    let old = old.ok_or_else(|| LeaderError::Broken(format!("{} belongs to no exchange", payment.id)))?;
+    let call = PutBack { payment: payment.id, refund: refund.id, amount: refund.amount };
+    match forward::call(app, old.show(), &call).await {
+        Ok(true) => Ok(Refunded::Done),
+        Ok(false) | Err(LeaderError::NoShow | LeaderError::Archived) => {
+            Ok(Refunded::Failed(format!("the payments of {old} are no longer available")))
+        }
+        Err(error) => Err(error),
+    }
+}
+
+#[tonic::async_trait]
+impl Call for Take {
+    const NAME: &'static str = "exchange.take";
+    /// Whether the old tickets are canceled and their value is transferred.
+    type Reply = bool;
+
+    async fn run(&self, app: &App, show: ShowId) -> Result<bool, LeaderError> {
+        let command = Command::Exchange(Box::new(ExchangeCommand::Take(self.clone(), refund_id(show))));
+        let (handle, _) = execute(app, show, command, self.trade_in.by).await?;
+        handle.read(|show| show.has_transferred(self.payment)).ok_or(LeaderError::OutcomeUnknown)
+    }
+}
+
+#[tonic::async_trait]
+impl Call for PutBack {
+    const NAME: &'static str = "exchange.put_back";
+    /// Whether the refunds of the old payments are committed.
+    type Reply = bool;
+
+    async fn run(&self, app: &App, show: ShowId) -> Result<bool, LeaderError> {
+        let command = Command::Exchange(Box::new(ExchangeCommand::PutBack(self.clone(), refund_id(show))));
+        let (_, result) = execute(app, show, command, None).await?;
+        Ok(!matches!(result, CommandResult::Refused { .. }))
+    }
+}
+
+fn refund_id(show: ShowId) -> RefundId {
+    RefundId::new(show, Timestamp::now(), rand::random())
+}
+
+/// The command's refunds run in the background, so that a slow provider does not delay the new tickets.
+async fn execute(
+    app: &App,
+    show: ShowId,
+    command: Command,
+    by: Option<UserId>,
+) -> Result<(ShowHandle, CommandResult), LeaderError> {
+    let request = CommandRequest { command, by, key: None, trace: None, from: None };
+    let (handle, result) = app.engine.leaders.execute(show, request).await?;
+    if let CommandResult::Done { group, .. } = &result {
+        let (app, handle, group) = (app.clone(), handle.clone(), group.clone());
+        tokio::spawn(async move { saga::execute_refunds(&app, &handle, &group.events, false).await });
+    }
+    Ok((handle, result))
+}
