@@ -151,6 +151,11 @@ impl Reconciler {
         Ok(())
     }
 
+    async fn return_vouchers(&self, show: ShowId) {
+        let settled = crate::gift_codes::redemptions::settle(&self.app, show, Timestamp::now()).await;
+        report(&show, settled.map_err(Into::into));
+    }
+
     /// Finds the open payments and refunds of a show. Leading the show also ends its expired holds. If another
     /// process leads it, that process handles them.
     async fn look(&self, show: ShowId) -> OpenWork {
