@@ -26,6 +26,7 @@ mod erasure;
 mod examples;
 mod expiry;
 mod fixtures;
+mod gift_codes;
 mod given_up;
 mod journals;
 mod logs;
@@ -72,6 +73,7 @@ const JOURNEYS: &[(&str, Journey)] = journeys! {
     "refunds" => refunds::walk,
     "payments" => payments::walk,
     "roles" => roles::walk,
+    "gift-codes" => gift_codes::walk,
     "contention" => contention::walk,
     "tokens" => tokens::walk,
     "audit" => audit::walk,

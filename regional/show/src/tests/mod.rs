@@ -1,6 +1,7 @@
 //! Tests of the show core: examples of each rule, and random commands compared with a simple model.
 
 mod corrections;
+mod gift_codes;
 mod limits;
 mod model;
 mod orders;

@@ -1,0 +1,268 @@
+//! Gift cards and vouchers: examples, and two shows whose calls to one book are lost, repeated and reordered.
+
+use common::{GiftCodeId, Money, RedemptionId};
+use proptest::prelude::*;
+
+use super::*;
+use crate::book::{Book, BookCommand, BookEvent, CodeDigest, Debit, Issue, PaidWith, VoucherUse, Worth};
+use crate::book_ledger::Claim;
+use crate::ledger::{Fault, Ledger};
+use crate::vouchers::{Discount, DiscountType, RedemptionStatus, VoucherCommand};
+
+const HALF: Discount = Discount { kind: DiscountType::Percent, value: 50 };
+const BALANCE: i64 = 3_200;
+const USES: u32 = 2;
+
+fn record(event: BookEvent) -> CommandRecord {
+    let events = vec![Event::Book(Box::new(event))];
+    CommandRecord { at: start(), by: None, key: None, trace: None, from: None, events }
+}
+
+/// A book with one card and one voucher, which is valid for an hour.
+struct TestBook {
+    stage: Stage,
+    card: GiftCodeId,
+    voucher: GiftCodeId,
+}
+
+impl TestBook {
+    fn new() -> Self {
+        let Created { cinema, home, currency, .. } = facts();
+        let mut stage = Stage::new();
+        stage.journal = vec![vec![record(BookEvent::Opened { cinema, home, currency })]];
+        stage.show = Show::fold(None, 1, &stage.journal[0]).unwrap().unwrap();
+        let mut issue = |n: u8, worth| {
+            let (id, key) =
+                (GiftCodeId::new(cinema.book(), start(), n.into()), Key { id: [n; 16], body: [n; 16] });
+            let issue = Issue { id, digest: CodeDigest([n; 16]), key, currency, worth };
+            stage.execute(Command::Book(Box::new(BookCommand::Issue(issue))));
+            id
+        };
+        let card = issue(1, Worth::GiftCard { amount: BALANCE, paid_with: PaidWith::Cash });
+        let (valid_from, valid_until) = (Some(start()), Some(start() + SignedDuration::from_hours(1)));
+        let voucher = issue(2, Worth::Voucher { discount: HALF, uses: USES, valid_from, valid_until });
+        Self { stage, card, voucher }
+    }
+
+    fn send(&mut self, command: BookCommand) {
+        self.stage.execute(Command::Book(Box::new(command)));
+    }
+
+    fn state(&self) -> &Book {
+        self.stage.show.book.as_ref().unwrap()
+    }
+
+    /// Executes a command, and journals its result in the show, as the service does.
+    fn answer(&mut self, show: &mut Stage, command: BookCommand) {
+        self.send(command);
+        let book = self.state();
+        match command {
+            BookCommand::Take { payment, .. } | BookCommand::Cancel { payment } => {
+                match book.debits[&payment] {
+                    Debit::Taken { .. } => show.settle(payment, Outcome::Completed),
+                    Debit::Voided { declined } => {
+                        show.settle(payment, Outcome::Failed { reason: "void".into(), declined })
+                    }
+                }
+            }
+            BookCommand::PutBack { refund, .. } => {
+                let failed = (!book.refunds.contains_key(&refund)).then(|| "refused".into());
+                show.execute(Command::SettleRefund { refund, failed })
+            }
+            BookCommand::Redeem { redemption, .. } => {
+                show.execute(Command::Voucher(match book.uses.get(&redemption) {
+                    Some(VoucherUse::Taken(_)) => VoucherCommand::Apply(redemption),
+                    _ => VoucherCommand::Drop(redemption),
+                }))
+            }
+            BookCommand::Release { redemption } => {
+                show.execute(Command::Voucher(VoucherCommand::Return(redemption)))
+            }
+            BookCommand::Issue(_) | BookCommand::Block { .. } => unreachable!("shows do not send them"),
+        };
+    }
+
+    fn request(&self, show: &mut Stage, reservation: ReservationId) -> Option<BookCommand> {
+        let (id, voucher) = (RedemptionId::new(show.show.id(), show.now, show.chance()), self.voucher);
+        refused(show.execute(Command::Voucher(VoucherCommand::Request {
+            id,
+            reservation,
+            voucher,
+            discount: HALF,
+        })))
+        .ok()?;
+        Some(BookCommand::Redeem { redemption: id, voucher })
+    }
+
+    fn answer_request(&mut self, show: &mut Stage, reservation: ReservationId) {
+        let redeem = self.request(show, reservation).unwrap();
+        self.answer(show, redeem);
+    }
+
+    fn pay(&self, show: &mut Stage, reservation: ReservationId) -> Option<BookCommand> {
+        let payment = show.start_payment(reservation, Method::GiftCard).ok()?;
+        let amount = show.show.plan.money(show.show.payments[&payment].amount);
+        Some(BookCommand::Take { payment, card: self.card, amount })
+    }
+}
+
+/// The commands with which a new leader settles all that is open.
+fn reconcile(stage: &mut Stage) -> Vec<BookCommand> {
+    let due = stage.show.redemptions.iter().filter(|(_, redemption)| redemption.due_at().is_some());
+    let due: Vec<RedemptionId> = due.map(|(id, _)| *id).collect();
+    for id in &due {
+        stage.execute(Command::Voucher(VoucherCommand::Drop(*id)));
+    }
+    let show = &stage.show;
+    let payments =
+        show.payments.values().filter(|p| p.is_open()).map(|p| BookCommand::Cancel { payment: p.id });
+    let refunds = show.refunds.values().filter(|r| r.is_open());
+    let refunds = refunds.map(|r| BookCommand::PutBack {
+        refund: r.id,
+        payment: show.payment_of(&r).id,
+        amount: r.amount,
+    });
+    due.into_iter()
+        .map(|redemption| BookCommand::Release { redemption })
+        .chain(payments)
+        .chain(refunds)
+        .collect()
+}
+
+fn faults(stage: &Stage) -> Vec<(Fault, String)> {
+    let (mut ledger, mut found) = (Ledger::default(), Vec::new());
+    for entry in &stage.journal {
+        found.extend(ledger.entry(&decode(FORMAT, &encode(entry)).unwrap()));
+    }
+    found.extend(ledger.finish(&stage.show));
+    found
+}
+
+proptest! {
+    #[test]
+    fn each_payment_refund_and_use_happens_once(steps in prop::collection::vec((0..16_u8, 0..2_usize, 0..64_usize), 0..120)) {
+        let (mut book, mut shows) = (TestBook::new(), [Stage::new(), Stage::new()]);
+        let mut sent: [Vec<BookCommand>; 2] = Default::default();
+        for (step, which, pick) in steps {
+            let (show, sent) = (&mut shows[which], &mut sent[which]);
+            let live: Vec<ReservationId> = show.show.reservations.values().filter(|r| r.is_live()).map(|r| r.id).collect();
+            let held = live.get(pick % live.len().max(1)).copied();
+            let old = sent.get(pick % sent.len().max(1)).copied();
+            match (step, held, old) {
+                (0 | 1, Some(held), _) => sent.extend(book.pay(show, held)),
+                (2 | 3, Some(held), _) => sent.extend(book.request(show, held)),
+                (4, Some(held), _) => drop(show.cancel(held, None, true)),
+                (5, ..) => show.pass(400),
+                (6, ..) => sent.extend(reconcile(show)),
+                // The response is lost.
+                (7 | 8, _, Some(old)) => book.send(old),
+                (9 | 10, _, Some(old)) => book.answer(show, old),
+                (11..=13, _, Some(_)) => book.answer(show, sent[sent.len() - 1]),
+                _ => drop(show.reserve(UserId::new(), &[["A3", "A4", "B1", "B2"][pick % 4]])),
+            }
+            prop_assert!(Claim::all_of(&show.show).iter().all(|claim| claim.holds(book.state())));
+        }
+        let (mut kept, mut discounted) = (0, 0);
+        for (show, sent) in shows.iter_mut().zip(sent) {
+            for command in reconcile(show).into_iter().chain(sent) {
+                book.answer(show, command);
+            }
+            prop_assert!(reconcile(show).is_empty());
+            prop_assert_eq!(faults(show), []);
+            for held in show.show.reservations.values() {
+                kept += if held.status == ReservationStatus::Paid { held.total_minor() } else { 0 };
+                discounted += held.seats.iter().filter(|line| line.discount > 0).count() as i64;
+            }
+        }
+        prop_assert_eq!(book.state().codes[&book.card].left, BALANCE - kept);
+        prop_assert_eq!(book.state().codes[&book.voucher].left, i64::from(USES) - discounted);
+        prop_assert_eq!(faults(&book.stage), []);
+    }
+}
+
+#[test]
+fn a_discount_rounds_for_the_customer_and_stays_within_the_price() {
+    use DiscountType::{AmountOff, FixedPrice, Percent};
+    for (kind, value, off) in [
+        (Percent, 50, 500),
+        (Percent, 100, 999),
+        (AmountOff, 5_000, 999),
+        (FixedPrice, 600, 399),
+        (FixedPrice, 1_200, 0),
+    ] {
+        assert_eq!(Discount { kind, value }.off(999), off, "{kind:?} {value}");
+    }
+}
+
+#[test]
+fn a_code_has_a_period_and_a_currency() {
+    let mut book = TestBook::new();
+    let voucher = book.state().codes[&book.voucher];
+    let usable =
+        [-1, 0, 3_599, 3_600].map(|secs| voucher.is_usable(start() + SignedDuration::from_secs(secs)));
+    assert_eq!(usable, [false, true, true, false]);
+    for (card, currency) in [(book.card, "USD"), (book.voucher, "EUR")] {
+        let payment = PaymentId::new(facts().show, start(), 1);
+        book.send(BookCommand::Take { payment, card, amount: Money::new(1, currency.parse().unwrap()) });
+        assert_eq!(book.state().debits[&payment], Debit::Voided { declined: true });
+    }
+}
+
+#[test]
+fn a_use_stays_with_its_seat() {
+    let (mut book, mut show) = (TestBook::new(), Stage::new());
+    let held = show.reserve(UserId::new(), &["A3", "B1"]).unwrap();
+    book.answer_request(&mut show, held);
+    show.change(held, &["A4", "B1"]).unwrap();
+    assert_eq!(show.reservation(held).total_minor(), 1_750);
+    let payment = show.start_payment(held, Method::Card).unwrap();
+    show.settle(payment, Outcome::Completed);
+    let (moves, reason) = (vec![("B1".into(), "B4".into())], "broken".into());
+    show.execute(Command::MoveSeats(MoveSeats {
+        reservation: held,
+        moves,
+        reason,
+        blocks_old: false,
+        by_staff: true,
+        chance: 7,
+    }));
+    let status = |show: &Stage| show.show.redemptions.values().next().unwrap().status;
+    assert_eq!(status(&show), RedemptionStatus::Applied { seat: 7 });
+    show.cancel(held, Some(&["B4"]), true).unwrap();
+    assert_eq!((status(&show), show.show.payments[&payment].refunded), (RedemptionStatus::Returning, 750));
+    assert_eq!(faults(&show), []);
+}
+
+#[test]
+fn a_late_payment_does_not_restore_a_discount_whose_use_was_returned() {
+    let (mut book, mut show) = (TestBook::new(), Stage::new());
+    let held = show.reserve(UserId::new(), &["A3"]).unwrap();
+    book.answer_request(&mut show, held);
+    assert!(book.request(&mut show, held).is_none(), "a seat gets one discount");
+    let payment = show.start_payment(held, Method::Card).unwrap();
+    show.settle(payment, Outcome::Failed { reason: "timeout".into(), declined: false });
+    show.pass(700);
+    show.settle(payment, Outcome::Completed);
+    assert!(show.show.payments[&payment].unclaimed);
+}
+
+#[test]
+fn the_checks_find_a_payment_that_the_book_lacks_or_has_twice() {
+    let (mut book, mut show) = (TestBook::new(), Stage::new());
+    let held = show.reserve(UserId::new(), &["A3"]).unwrap();
+    let payment = show.start_payment(held, Method::GiftCard).unwrap();
+    show.settle(payment, Outcome::Completed);
+    assert!(!Claim::all_of(&show.show)[0].holds(book.state()));
+    for expected in [0, 1] {
+        book.stage.append(record(BookEvent::Taken { payment, card: book.card, amount: 1_000 }));
+        assert_eq!(faults(&book.stage).len(), expected);
+    }
+}
+
+#[test]
+fn stored_events_of_books_and_vouchers_stay_readable() {
+    for line in include_str!("format_1_gift_codes.jsonl").lines() {
+        let event: Event = serde_json::from_str(line).unwrap();
+        assert_eq!(serde_json::to_string(&event).unwrap(), line);
+    }
+}
