@@ -168,6 +168,9 @@ async fn sell(examples: &mut Examples, world: &World, admin: &Client, show: &str
     examples.send(admin, "move_seats", &sold, &[]).await;
     examples.send(admin, "create_refund", &payment, &[]).await;
 
+    let (paid, _) = fixtures::buy(&customer, show, &["C2"]).await;
+    examples.send(admin, "exchange_tickets", &text(&paid, "id"), &[]).await;
+
     // A manual refund needs money that the provider did not refund.
     let held = fixtures::reserve(&customer, show, &["C1"]).await;
     let payment = text(&fixtures::pay(&customer, &held, "tok_refund_refused").await.ok(201), "id");

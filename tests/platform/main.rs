@@ -24,6 +24,7 @@ mod contention;
 mod contract;
 mod erasure;
 mod examples;
+mod exchange;
 mod expiry;
 mod fixtures;
 mod gift_codes;
@@ -71,6 +72,7 @@ const JOURNEYS: &[(&str, Journey)] = journeys! {
     "prices" => prices::walk,
     "check-in" => check_in::walk,
     "refunds" => refunds::walk,
+    "exchange" => exchange::walk,
     "payments" => payments::walk,
     "roles" => roles::walk,
     "gift-codes" => gift_codes::walk,

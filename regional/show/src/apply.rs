@@ -70,6 +70,7 @@ impl Show {
         let mut sold = Vec::new();
         for event in &group.events {
             self.event(event, group).map_err(|why| format!("entry {seq}: {why}"))?;
+            self.record_refund_of_exchange(event, group.by);
             let changed = self.record_change(event, group.at.into());
             if let Some(slot) = changed {
                 self.update_redemptions(slot, event, group.at);

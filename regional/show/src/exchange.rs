@@ -9,7 +9,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use common::{CinemaId, Money, PaymentId, RefundId, ReservationId, ShowBound, UserId};
+use common::{CinemaId, Money, PaymentId, RefundId, ReservationId, ShowBound, ShowId, UserId};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -74,6 +74,8 @@ pub struct PutBack {
     pub payment: PaymentId,
     pub refund: RefundId,
     pub amount: i64,
+    /// Who caused the refund. Refunded cash counts in the shift of this person.
+    pub by: Option<UserId>,
 }
 
 /// Few reservations take part in an exchange, so their data is stored beside them.
@@ -84,6 +86,8 @@ pub(super) struct Exchanges {
     /// What remains transferred to each payment of a successor. `None`: declined.
     transfers: BTreeMap<PaymentId, Option<Vec<Share>>>,
     put_back: BTreeSet<RefundId>,
+    /// Who caused each refund of a payment with old tickets.
+    refunded_by: BTreeMap<RefundId, Option<UserId>>,
 }
 
 impl Show {
@@ -113,6 +117,23 @@ impl Show {
             amount: payment.amount,
             at: payment.started_at.time(),
         })
+    }
+
+    /// The old show and the command for it, if this is a refund of the payment of an exchange.
+    pub fn put_back_for(&self, id: RefundId) -> Option<(ShowId, PutBack)> {
+        let (refund, by) = (self.refunds.get(&id)?, *self.exchanges.refunded_by.get(&id)?);
+        let payment = self.payment_of(&refund);
+        let old = self.trade_in(&self.reservation_of(&payment))?.reservation;
+        Some((old.show(), PutBack { payment: payment.id, refund: id, amount: refund.amount, by }))
+    }
+
+    /// Called after every event.
+    pub(super) fn record_refund_of_exchange(&mut self, event: &Event, by: Option<UserId>) {
+        if let Some(id) = event.started_refund()
+            && self.refunds.get(&id).is_some_and(|refund| self.payment_of(&refund).method == Method::Exchange)
+        {
+            self.exchanges.refunded_by.insert(id, by);
+        }
     }
 
     pub(super) fn apply_exchange(&mut self, event: &Event) -> Result<(), String> {
@@ -307,7 +328,7 @@ fn take(show: &Show, command: &Take, refund: RefundId) -> Option<Vec<Event>> {
 }
 
 fn put_back(show: &Show, command: &PutBack, first: RefundId) -> Result<Vec<Event>, Refusal> {
-    let PutBack { payment, refund, amount: mut rest } = *command;
+    let PutBack { payment, refund, amount: mut rest, .. } = *command;
     if show.exchanges.put_back.contains(&refund) {
         return Ok(Vec::new());
     }

@@ -45,9 +45,10 @@ pub struct Movements {
 impl Movements {
     /// Must be called for every record in order, with the state after the record.
     pub fn add(&mut self, show: &Show, record: &CommandRecord) {
-        let mut push = |kind, payment: PaymentId, amount: i64| {
-            let Some(paid) =
-                show.payments.get(&payment).filter(|paid| amount != 0 && paid.method != Method::Exchange)
+        let mut push = |kind: MovementKind, payment: PaymentId, amount: i64| {
+            // An exchange moves no money, unless staff return its value by hand.
+            let is_money = |method| method != Method::Exchange || kind == MovementKind::ManualRefund;
+            let Some(paid) = show.payments.get(&payment).filter(|paid| amount != 0 && is_money(paid.method))
             else {
                 return;
             };

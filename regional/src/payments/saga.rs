@@ -266,7 +266,7 @@ pub async fn execute_refund(
         return Ok(());
     }
     let refunded = if payment.method == Method::Exchange {
-        transfer::refund(app, handle, &payment, &refund).await?
+        transfer::refund(app, handle, refund.id).await?
     } else if payment.method == Method::GiftCard {
         gift_codes::payments::put_back(app, handle, refund.id, payment.id, refund.amount).await?
     } else if goes_back_by_provider(&payment) {

@@ -8,7 +8,7 @@ use engine::leaders::{CommandResult, LeaderError, ShowHandle};
 use jiff::Timestamp;
 use show::exchange::{ExchangeCommand, PutBack, Take};
 use show::refund_steps::Refunded;
-use show::{Command, CommandRequest, Event, Method, Outcome, Owned, Payment, Refund};
+use show::{Command, CommandRequest, Event, Method, Outcome};
 
 use super::saga;
 use crate::app::App;
@@ -40,20 +40,18 @@ pub(super) async fn settle(
     let show = payment.show();
     let command =
         Command::SettlePayment { payment, outcome, chance: rand::random(), refund: refund_id(show) };
-    Ok(execute(app, show, command, None).await?.0)
+    Ok(execute(app, show, command, take.trade_in.by).await?.0)
 }
 
 /// Passes a refund on to the payments of the old reservation.
 pub(super) async fn refund(
     app: &App,
     handle: &ShowHandle,
-    payment: &Owned<Payment>,
-    refund: &Owned<Refund>,
+    refund: RefundId,
 ) -> Result<Refunded, LeaderError> {
-    let old = handle.read(|show| show.trade_in(&show.reservation_of(payment)).map(|old| old.reservation));
-    let old = old.ok_or_else(|| LeaderError::Broken(format!("{} belongs to no exchange", payment.id)))?;
-    let call = PutBack { payment: payment.id, refund: refund.id, amount: refund.amount };
-    match forward::call(app, old.show(), &call).await {
+    let found = handle.read(|show| show.put_back_for(refund));
+    let (old, call) = found.ok_or_else(|| LeaderError::Broken(format!("{refund} belongs to no exchange")))?;
+    match forward::call(app, old, &call).await {
         Ok(true) => Ok(Refunded::Done),
         Ok(false) | Err(LeaderError::NoShow | LeaderError::Archived) => {
             Ok(Refunded::Failed(format!("the payments of {old} are no longer available")))
@@ -83,7 +81,7 @@ impl Call for PutBack {
 
     async fn run(&self, app: &App, show: ShowId) -> Result<bool, LeaderError> {
         let command = Command::Exchange(Box::new(ExchangeCommand::PutBack(self.clone(), refund_id(show))));
-        let (_, result) = execute(app, show, command, None).await?;
+        let (_, result) = execute(app, show, command, self.by).await?;
         Ok(!matches!(result, CommandResult::Refused { .. }))
     }
 }

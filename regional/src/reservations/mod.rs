@@ -10,6 +10,8 @@ mod corrections;
 pub(crate) mod details;
 pub(crate) mod exchange;
 #[cfg(test)]
+mod exchange_tests;
+#[cfg(test)]
 mod export_tests;
 pub(crate) mod filter;
 mod http;

@@ -1,10 +1,12 @@
 //! Tests of the show core: examples of each rule, and random commands compared with a simple model.
 
 mod corrections;
+mod exchanges;
 mod gift_codes;
 mod limits;
 mod model;
 mod orders;
+mod partial_payments;
 #[path = "../../../pure.rs"]
 mod pure;
 mod refusals;

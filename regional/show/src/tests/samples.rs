@@ -164,6 +164,17 @@ fn a_providers_reference_in_format_1_still_folds() {
     assert_eq!(payment.dispute(), Some(Dispute { status: DisputeStatus::Lost, charged_back: 1500 }));
 }
 
+/// An exchange for two dearer seats, of which one is then canceled.
+const FORMAT_1_EXCHANGE: &str = include_str!("format_1_exchange.jsonl");
+
+#[test]
+fn an_exchange_in_format_1_still_folds() {
+    let show = folded(FORMAT_1_EXCHANGE);
+    let payments: Vec<_> =
+        show.payments.values().map(|p| (p.refunded, p.transferred(), p.remainder())).collect();
+    assert_eq!(payments, [(1_000, 500, 0), (0, 0, 500), (1_000, 0, 500)]);
+}
+
 /// The sample must contain every kind of event. A new kind needs a new line in the sample.
 #[test]
 fn the_sample_has_every_kind_of_event() {
@@ -180,6 +191,12 @@ fn the_sample_has_every_kind_of_event() {
         "payment_pending",
         "payment_completed",
         "payment_failed",
+        "part_paid",
+        "money_returned",
+        "exchange_started",
+        "exchanged",
+        "exchange_declined",
+        "transfer_returned",
         "payment_unclaimed",
         "canceled",
         "refund_started",
@@ -206,6 +223,7 @@ fn the_sample_has_every_kind_of_event() {
         let samples = [
             FORMAT_1,
             FORMAT_1_GRACE,
+            FORMAT_1_EXCHANGE,
             FORMAT_1_CORRECTIONS,
             FORMAT_1_OWED,
             FORMAT_1_TERMS,

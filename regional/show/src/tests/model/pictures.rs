@@ -115,7 +115,7 @@ pub fn whole(show: &Show) -> String {
         show.reservations,
         show.payments,
         show.refunds,
-        (&show.blocks, &show.strays),
+        (&show.blocks, &show.strays, &show.exchanges),
         (&show.deadlines, &show.keys),
         &show.admissions,
         &show.seat_holds
