@@ -79,7 +79,7 @@ impl Show {
         }
         // After all events, so that one command results in one receipt for each reservation.
         for slot in sold {
-            self.issue_receipt(slot, group.at.into());
+            self.issue_receipt(slot, group);
         }
         let index = u32::try_from(index).map_err(|_| "an entry has too many groups")?;
         if let Some(key) = group.key {

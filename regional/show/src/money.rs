@@ -47,7 +47,7 @@ pub fn quote(
 }
 
 /// By how much the total falls if `lines` are canceled. As a difference of totals, it leaves no rounded tax behind.
-pub(super) fn value(show: &Show, reservation: &Reservation, lines: &[&Line], keeps_fees: bool) -> i64 {
+fn value(show: &Show, reservation: &Reservation, lines: &[&Line], keeps_fees: bool) -> i64 {
     let canceled: Vec<u32> = lines.iter().map(|line| line.seat).collect();
     let rest: Vec<Line> =
         reservation.seats.iter().filter(|line| !canceled.contains(&line.seat)).copied().collect();

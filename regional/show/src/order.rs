@@ -188,7 +188,7 @@ impl Show {
 }
 
 /// Lines for calculating a total, which does not depend on their categories.
-pub(super) fn priced_lines(seats: &[SeatLine]) -> Vec<Line> {
+fn priced_lines(seats: &[SeatLine]) -> Vec<Line> {
     let category = crate::Category(0);
     seats
         .iter()

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use crate::breakdown::{Bill, Breakdown, LineKind};
 use crate::order::{Order, bill};
 use crate::slab::{Slot, push};
-use crate::{Line, Moment, Reservation, ReservationStatus, Seller, Show};
+use crate::{CommandRecord, Event, Line, Moment, Reservation, ReservationStatus, Seller, Show};
 
 /// Most orders of a show equal one of a few others. This many statements are compared before a new one is stored.
 const SHARED_STATEMENTS: usize = 32;
@@ -67,6 +67,8 @@ struct Statement {
     kept: i64,
     heading: Slot,
     is_refunded: bool,
+    /// An exchange caused the receipt.
+    is_exchange: bool,
     /// Without the numbers of the seats, so that equal orders share a statement.
     seats: Box<[Line]>,
     order: Option<Box<Order>>,
@@ -119,12 +121,12 @@ impl Show {
     fn receipt(&self, slot: Slot) -> Receipt<'_> {
         let (issued, statement) = (self.series.issued[slot.at()], self.series.statement_of(slot));
         let breakdown = self.difference(issued.previous, statement);
-        let tickets = breakdown.lines.iter().filter(|line| line.kind == LineKind::Ticket);
-        let kind = match tickets.map(|line| line.quantity).max() {
-            _ if issued.previous.is_none() => ReceiptKind::Sale,
-            Some(1..) => ReceiptKind::Exchange,
-            Some(_) if !statement.is_refunded => ReceiptKind::Cancellation,
-            _ => ReceiptKind::Refund,
+        let has_tickets = breakdown.lines.iter().any(|line| line.kind == LineKind::Ticket);
+        let kind = match issued.previous {
+            None => ReceiptKind::Sale,
+            Some(_) if statement.is_exchange => ReceiptKind::Exchange,
+            Some(_) if has_tickets && !statement.is_refunded => ReceiptKind::Cancellation,
+            Some(_) => ReceiptKind::Refund,
         };
         let heading = &self.series.headings[statement.heading.at()];
         Receipt { number: slot.number(), kind, at: issued.at.time(), heading, breakdown }
@@ -136,13 +138,14 @@ impl Show {
     }
 
     /// Issues a receipt for a reservation with tickets, unless its last one is still right.
-    pub(super) fn issue_receipt(&mut self, slot: Slot, at: Moment) {
+    pub(super) fn issue_receipt(&mut self, slot: Slot, group: &CommandRecord) {
         let heading = self.heading(slot);
         let reservation = &self.reservations[slot];
         let statement = Statement {
             kept: self.paid_minor(reservation),
             heading,
             is_refunded: reservation.status == ReservationStatus::Refunded,
+            is_exchange: group.events.iter().any(|event| matches!(event, Event::Exchanged { .. })),
             seats: reservation.seats.iter().map(|line| Line { seat: 0, ..*line }).collect(),
             order: reservation.order.clone(),
         };
@@ -152,7 +155,7 @@ impl Show {
                 || self.difference(previous, &statement).lines.is_empty()
         };
         if !previous.is_some_and(is_right) {
-            self.reservations[slot].receipt = Some(self.series.issue(statement, previous, at));
+            self.reservations[slot].receipt = Some(self.series.issue(statement, previous, group.at.into()));
         }
     }
 

@@ -181,3 +181,66 @@ fn terms_are_normalized_and_every_invalid_field_is_named() {
         ["ticket_tax_ppm", "categories[0].proof", "fees[1].amount", "items[0].price", "items[1].code"]
     );
 }
+
+#[test]
+fn a_voucher_lowers_the_tax_and_the_refund_and_a_partial_payment_has_no_receipt() {
+    use crate::vouchers::{Discount, DiscountType, VoucherCommand};
+    let mut stage = stage_with(Terms { prices_exclude_tax: true, ..terms() });
+    let reservation = stage.reserve(UserId::new(), &["A3", "B1"]).unwrap();
+    let (show, now) = (stage.show.id(), stage.now);
+    let (id, voucher) = (common::RedemptionId::new(show, now, 1), common::GiftCodeId::new(show, now, 1));
+    let discount = Discount { kind: DiscountType::Percent, value: 20 };
+    stage.execute(Command::Voucher(VoucherCommand::Request { id, reservation, voucher, discount }));
+    stage.execute(Command::Voucher(VoucherCommand::Apply(id)));
+    let part = StartPayment {
+        id: PaymentId::new(show, now, 1),
+        reservation,
+        method: Method::Cash,
+        token: None,
+        limit: Some(2_000),
+        chance: 1,
+    };
+    refused(stage.execute(Command::StartPayment(part))).unwrap();
+    assert!(receipts(&stage, reservation).is_empty());
+    stage.start_payment(reservation, Method::Cash).unwrap();
+    assert_eq!(last_taxes(&stage, reservation), [(70_000, 2_354, 154), (190_000, 226, 36)]);
+    stage.cancel(reservation, Some(&["B1"]), false).unwrap();
+    assert_eq!(stage.show.refunds.len(), 2);
+    assert_eq!(
+        receipts(&stage, reservation),
+        [(1, ReceiptKind::Sale, 2_580), (2, ReceiptKind::Cancellation, -1_284)]
+    );
+}
+
+#[test]
+fn an_exchange_is_a_credit_note_and_a_sale() {
+    use crate::exchange::{ExchangeCommand, PutBack, appraise, payment_id};
+    let mut stage = stage_with(terms());
+    let (old, _) = buy_evening(&mut stage);
+    let send =
+        |stage: &mut Stage, command| refused(stage.execute(Command::Exchange(Box::new(command)))).unwrap();
+    let new = ReservationId::new(stage.show.id(), stage.now, 1);
+    let reserve = Reserve {
+        id: new,
+        reference: "NEW".into(),
+        customer: stage.reservation(old).customer,
+        contact: None,
+        details: None,
+        selection: Wanted::seats(&["B1"]).selection,
+        items: Vec::new(),
+        origin: None,
+        by_staff: false,
+    };
+    let trade_in = appraise(&stage.show, old, None, None, false, stage.now).ok();
+    send(&mut stage, ExchangeCommand::Start { reserve, trade_in });
+    let payment = payment_id(new);
+    let take = ExchangeCommand::Take(stage.show.take_for(payment).unwrap(), stage.refund_id());
+    send(&mut stage, take);
+    stage.settle(payment, Outcome::Completed);
+    // This refund goes through the old payment, but only the new reservation gets a credit note.
+    let back = PutBack { payment, refund: refund(&mut stage, payment, Some(100)), amount: 100 };
+    let back = ExchangeCommand::PutBack(back, stage.refund_id());
+    send(&mut stage, back);
+    assert_eq!(receipts(&stage, old), [(1, ReceiptKind::Sale, 3_130), (2, ReceiptKind::Exchange, -3_030)]);
+    assert_eq!(receipts(&stage, new), [(3, ReceiptKind::Sale, 1_640), (4, ReceiptKind::Refund, -100)]);
+}
