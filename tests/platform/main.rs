@@ -15,6 +15,7 @@
 mod audit;
 mod bad_input;
 mod bad_values;
+mod books;
 mod browser;
 mod catalogue;
 mod check_in;
@@ -74,6 +75,7 @@ const JOURNEYS: &[(&str, Journey)] = journeys! {
     "refunds" => refunds::walk,
     "exchange" => exchange::walk,
     "payments" => payments::walk,
+    "books" => books::walk,
     "roles" => roles::walk,
     "gift-codes" => gift_codes::walk,
     "contention" => contention::walk,

@@ -4,10 +4,11 @@
 
 use std::collections::BTreeMap;
 
-use common::{PaymentId, UserId};
+use common::{Money, PaymentId, UserId};
 use jiff::Timestamp;
 use serde::Serialize;
 
+use crate::book::{BookEvent, Issue, PaidWith, Worth};
 use crate::{CommandRecord, Event, Method, Show};
 
 /// `refund_failed` reverses a refund, whose amount is then owed. `chargeback` is a lost dispute.
@@ -19,6 +20,7 @@ pub enum MovementKind {
     RefundFailed,
     ManualRefund,
     Chargeback,
+    GiftCardSale,
 }
 
 #[derive(Clone, Debug)]
@@ -26,12 +28,12 @@ pub struct Movement {
     pub at: Timestamp,
     pub by: Option<UserId>,
     pub kind: MovementKind,
-    pub payment: PaymentId,
-    /// The reference of the payment's reservation.
+    pub payment: Option<PaymentId>,
+    /// The reference of the payment's reservation, or the id of the gift card.
     pub reference: Box<str>,
     pub method: Method,
-    /// In minor units; negative if the money leaves the cinema.
-    pub amount: i64,
+    /// Negative if the money leaves the cinema.
+    pub amount: Money,
 }
 
 /// Collects the movements of one show while its journal is folded.
@@ -45,6 +47,7 @@ pub struct Movements {
 impl Movements {
     /// Must be called for every record in order, with the state after the record.
     pub fn add(&mut self, show: &Show, record: &CommandRecord) {
+        self.all.extend(record.events.iter().filter_map(|event| gift_card_sale(record, event)));
         let mut push = |kind: MovementKind, payment: PaymentId, amount: i64| {
             // An exchange moves no money, unless staff return its value by hand.
             let is_money = |method| method != Method::Exchange || kind == MovementKind::ManualRefund;
@@ -57,10 +60,10 @@ impl Movements {
                 at: record.at,
                 by: record.by,
                 kind,
-                payment,
+                payment: Some(payment),
                 reference,
                 method,
-                amount,
+                amount: show.plan.money(amount),
             });
         };
         for event in &record.events {
@@ -92,4 +95,26 @@ impl Movements {
         }
         self.refunds = show.refunds.len();
     }
+}
+
+fn gift_card_sale(record: &CommandRecord, event: &Event) -> Option<Movement> {
+    let Event::Book(event) = event else { return None };
+    let BookEvent::Issued(Issue { id, currency, worth: Worth::GiftCard { amount, paid_with }, .. }) = **event
+    else {
+        return None;
+    };
+    let method = match paid_with {
+        PaidWith::Cash => Method::Cash,
+        PaidWith::Card => Method::Card,
+        PaidWith::Invoice | PaidWith::Free => return None,
+    };
+    Some(Movement {
+        at: record.at,
+        by: record.by,
+        kind: MovementKind::GiftCardSale,
+        payment: None,
+        reference: id.to_string().into(),
+        method,
+        amount: Money::new(amount, currency),
+    })
 }

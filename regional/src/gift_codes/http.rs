@@ -23,6 +23,7 @@ use super::{lookup, redemptions};
 use crate::app::{App, db_failed};
 use crate::commands::{CallerContext, RequestOrigin, mark_replayed};
 use crate::forward;
+use crate::shifts::{CashFlow, check_cash};
 
 const MAX_USES: u32 = 100_000;
 
@@ -68,7 +69,10 @@ struct NewGiftCard {
     post, path = "/v1/cinemas/{id}/gift-cards", tag = "payments", operation_id = "issue_gift_card",
     params(("id" = CinemaId, Path), ("Idempotency-Key" = String, Header, description = "Choose a new key for each card, and send the same key when you retry")),
     request_body = NewGiftCard,
-    responses((status = 201, description = "The card with its code", body = GiftCodeView))
+    responses(
+        (status = 201, description = "The card with its code", body = GiftCodeView),
+        (status = 409, description = "`no-open-shift`, `cash-not-accepted`", body = ProblemDetails, content_type = "application/problem+json"),
+    )
 )]
 async fn issue_card(
     State(app): State<App>,
@@ -83,6 +87,9 @@ async fn issue_card(
     let Some(amount) = amount.minor(currency).filter(|amount| (1..=highest).contains(amount)) else {
         return Err(Problem::invalid("amount", format!("must be 1 to {highest} minor units of {currency}")));
     };
+    if paid_with == PaidWith::Cash {
+        check_cash(&app, cinema, authorized.user(), CashFlow::In).await?;
+    }
     issue(&app, &authorized, origin, &key, cinema, currency, Worth::GiftCard { amount, paid_with }).await
 }
 

@@ -18,13 +18,13 @@ const MAX_ENTRIES: u64 = 1_000_000;
 /// How long a request waits for the local store to receive the latest commits.
 const COMMITS_WITHIN: Duration = Duration::from_secs(3);
 
-/// The margins allow for leaders whose clocks differ.
-const ACTIVE_SHOWS: &str = "
-SELECT s.id, h.seq, h.committed FROM shows s JOIN show_head h ON h.show_id = s.id
- WHERE s.cinema_id = $1
-   AND (SELECT j.at FROM show_journal j WHERE j.show_id = s.id AND j.seq = h.seq) >= $2::timestamptz - interval '1 hour'
+/// $4 is the cinema's book of gift cards. The margins allow for leaders whose clocks differ.
+const ACTIVE_JOURNALS: &str = "
+SELECT s.id, h.seq, h.committed
+  FROM (SELECT id FROM shows WHERE cinema_id = $1 UNION ALL SELECT $4::uuid) s JOIN show_head h ON h.show_id = s.id
+ WHERE (SELECT j.at FROM show_journal j WHERE j.show_id = s.id AND j.seq = h.seq) >= $2::timestamptz - interval '1 hour'
    AND (SELECT j.at FROM show_journal j WHERE j.show_id = s.id AND j.seq = 1) < $3::timestamptz + interval '1 hour'
- ORDER BY s.starts_at, s.id";
+ ORDER BY s.id";
 
 /// The reader of one request.
 pub struct JournalReader<'a> {
@@ -51,13 +51,18 @@ impl<'a> JournalReader<'a> {
         Self { entries_left: u64::MAX, ..self }
     }
 
-    /// The cinema's shows that can have entries within `span`.
-    pub async fn active_shows(
+    /// The cinema's journals that can have entries within `span`.
+    pub async fn active_journals(
         &mut self,
         cinema: CinemaId,
         span: &Range<Timestamp>,
     ) -> Result<Vec<Position>, Problem> {
-        let rows = self.app.db().await?.query(ACTIVE_SHOWS, &[&cinema.0, &span.start, &span.end]).await;
+        let rows = self
+            .app
+            .db()
+            .await?
+            .query(ACTIVE_JOURNALS, &[&cinema.0, &span.start, &span.end, &cinema.book().0])
+            .await;
         let mut positions = Vec::new();
         for row in rows.map_err(db_failed)? {
             let [stored, committed] =
@@ -71,12 +76,12 @@ impl<'a> JournalReader<'a> {
         Ok(positions)
     }
 
-    /// Calls `visit` for each committed record, with the state after it. Returns the last state.
+    /// Calls `visit` for each committed record, with the state after it.
     pub async fn fold(
         &self,
         position: Position,
         mut visit: impl FnMut(&Show, &CommandRecord) + Send,
-    ) -> Result<Option<Show>, Problem> {
+    ) -> Result<(), Problem> {
         let upto = self.committed(position).await.map_err(db_failed)?;
         let entries = self.app.engine.journal.entries(position.show, 0, upto).await.map_err(db_failed)?;
         let mut entries = std::pin::pin!(entries);
@@ -90,7 +95,7 @@ impl<'a> JournalReader<'a> {
             }
             tokio::task::coop::consume_budget().await;
         }
-        Ok(state)
+        Ok(())
     }
 
     /// The last entry that is both stored here and known to be committed. A store records a commit shortly after the

@@ -32,8 +32,8 @@ pub struct MoneyMovement {
     at_local: String,
     kind: MovementKind,
     pub method: Method,
-    payment_id: PaymentId,
-    /// The reference of the reservation.
+    payment_id: Option<PaymentId>,
+    /// The reference of the reservation, or the id of the gift card that was sold.
     reference: String,
     /// The account that took or refunded cash.
     pub cashier: Option<UserId>,
@@ -53,11 +53,9 @@ pub async fn read(
     span: &Range<Timestamp>,
 ) -> Result<Vec<MoneyMovement>, Problem> {
     let mut rows = Vec::new();
-    for position in reader.active_shows(cinema.id, span).await? {
+    for position in reader.active_journals(cinema.id, span).await? {
         let mut found = Movements::default();
-        let Some(show) = reader.fold(position, |show, record| found.add(show, record)).await? else {
-            continue;
-        };
+        reader.fold(position, |show, record| found.add(show, record)).await?;
         rows.extend(found.all.into_iter().filter(|moved| span.contains(&moved.at)).map(|moved| {
             MoneyMovement {
                 cinema_id: cinema.id,
@@ -70,7 +68,7 @@ pub async fn read(
                 payment_id: moved.payment,
                 reference: moved.reference.into(),
                 cashier: moved.by.filter(|_| moved.method == Method::Cash),
-                amount: show.plan.money(moved.amount),
+                amount: moved.amount,
             }
         }));
     }
@@ -117,11 +115,13 @@ pub(super) struct MethodTotal {
     charged_back: Money,
     /// `paid` less the three other amounts.
     total: Money,
+    /// Not part of `total`, because the money counts as `paid` when the card is spent.
+    gift_cards_sold: Money,
 }
 
 impl ReportRow for MethodTotal {
     const COLUMNS: &'static str =
-        "cinema_name business_date method paid refunded refunded_manually charged_back total";
+        "cinema_name business_date method paid refunded refunded_manually charged_back total gift_cards_sold";
 }
 
 /// Report money by method of payment
@@ -152,14 +152,18 @@ pub(super) async fn methods(
             refunded_manually: zero,
             charged_back: zero,
             total: zero,
+            gift_cards_sold: zero,
         });
         match moved.kind {
+            MovementKind::GiftCardSale => sum.gift_cards_sold.amount += amount,
             MovementKind::Payment => sum.paid.amount += amount,
             MovementKind::Refund | MovementKind::RefundFailed => sum.refunded.amount -= amount,
             MovementKind::ManualRefund => sum.refunded_manually.amount -= amount,
             MovementKind::Chargeback => sum.charged_back.amount -= amount,
         }
-        sum.total.amount += amount;
+        if moved.kind != MovementKind::GiftCardSale {
+            sum.total.amount += amount;
+        }
     }
     respond(totals.into_values().collect(), period.format, &period.file("methods"))
 }

@@ -25,7 +25,8 @@ WITH days AS (
       FROM days d
       JOIN refunds r ON r.created_at >= d.begins AND r.created_at < d.ends
       JOIN shows s ON s.id = r.show_id
-     WHERE s.cinema_id = $1 AND r.status <> 'failed'
+      JOIN payments p ON p.show_id = r.show_id AND p.own = r.payment
+     WHERE s.cinema_id = $1 AND r.status <> 'failed' AND p.method IN ('cash', 'card', 'online')
 )
 SELECT m.day, s.id, s.movie_id, s.view->>'title' AS title, s.view->>'hall_name' AS hall_name,
        s.view->>'starts_at_local' AS starts_at_local, s.currency,

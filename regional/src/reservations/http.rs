@@ -289,7 +289,7 @@ struct QuoteView {
     request_body = NewCancellation,
     responses(
         (status = 200, description = "The reservation with the refund", body = CanceledView),
-        (status = 409, description = "`refund-window-closed`, `reservation-expired`, `payment-under-way`, `wrong-state`",
+        (status = 409, description = "`refund-window-closed`, `no-open-shift`, `reservation-expired`, `payment-under-way`, `wrong-state`",
          body = ProblemDetails, content_type = "application/problem+json"),
     )
 )]

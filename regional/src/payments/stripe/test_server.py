@@ -137,6 +137,26 @@ def list_events(types, **page):
     return listing([event for event in stored(Event) if event.type in types], **page)
 
 
+class Payout(StripeObject):
+    object = "payout"
+    _id_prefix = "po_"
+
+
+class Transaction(StripeObject):
+    object = "balance_transaction"
+    _id_prefix = "txn_"
+
+
+def list_payouts(status, arrival_date, **page):
+    span = range(int(arrival_date["gte"]), int(arrival_date["lt"]))
+    return listing([payout for payout in stored(Payout) if payout.arrival_date in span], **page)
+
+
+def list_transactions(payout, expand, **page):
+    assert expand == ["data.source"]
+    return listing([item for item in stored(Transaction) if item._payout == payout], **page)
+
+
 ROUTES = {
     "POST payment_intents": (params.PaymentIntentCreateParams, create_intent),
     "GET payment_intents/ID": (params.PaymentIntentRetrieveParams, PaymentIntent._api_retrieve),
@@ -151,6 +171,8 @@ ROUTES = {
     "GET charges/ID": (params.ChargeRetrieveParams, Charge._api_retrieve),
     "GET disputes": (params.DisputeListParams, list_disputes),
     "GET events": (params.EventListParams, list_events),
+    "GET payouts": (params.PayoutListParams, list_payouts),
+    "GET balance_transactions": (params.BalanceTransactionListParams, list_transactions),
 }
 ID = r"\b(?:pi|cs|ch)_\w+"
 
@@ -183,6 +205,8 @@ async def api(request):
 
 
 def intent_of(item):
+    if isinstance(item, (Payout, Transaction)):
+        return item.id
     return item.data["object"]["payment_intent"] if isinstance(item, Event) else item.payment_intent
 
 
@@ -222,6 +246,21 @@ class Controls:
         of = {"charge": charge.id, "payment_intent": charge.payment_intent, "currency": charge.currency}
         dispute = assign(known[0] if known else Dispute(), stripe.Dispute, status=status, amount=amount, **of)
         Event("charge.dispute.updated" if known else "charge.dispute.created", dispute)
+
+    def pay_out(arrival_date):
+        """Pays out all charges, refunds and disputes, each with a fee of 10."""
+        payout, net = Payout(), 0
+        owners[payout.id] = "sk_test_main"
+
+        def add(source, amount, fee):
+            fields = {"source": source._export(), "reporting_category": source.object, "amount": amount, "fee": fee}
+            assign(Transaction(), stripe.BalanceTransaction, **fields)._payout = payout.id
+            return amount - fee
+
+        for kind, sign in [(Charge, 1), (Refund, -1), (Dispute, -1)]:
+            net += sum(add(source, sign * source.amount, 10) for source in stored(kind))
+        fields = {"amount": net, "currency": "eur", "arrival_date": arrival_date, "reconciliation_status": "completed"}
+        add(assign(payout, stripe.Payout, **fields), -net, 0)
 
     def foreign_charge(payment):
         metadata = {"marquee_payment": payment} if payment else {}

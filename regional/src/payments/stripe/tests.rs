@@ -169,6 +169,29 @@ async fn a_card_is_charged_once_whichever_call_fails() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn each_transaction_of_a_payout_names_its_payment() {
+    use crate::payments::payouts::TransactionKind as Kind;
+    let Some(shop) = Shop::open().await else { return };
+    let paid = shop.order("A1").await.pay(VISA).await;
+    shop.refund(paid.id(), "1", 100).await;
+    shop.control("dispute", json!({ "status": "lost", "amount": 300 })).await;
+    shop.control("pay_out", json!({ "arrival_date": 86_400 })).await;
+
+    let stripe = &shop.office.region.app.provider;
+    let found = stripe.payouts(Timestamp::UNIX_EPOCH..Timestamp::now()).await.unwrap();
+    assert_eq!((found.len(), &*found[0].account, found[0].amount.amount), (1, "main", 570));
+    let lines = stripe.payout_transactions(&found[0]).await.unwrap();
+    assert!(
+        lines.iter().all(|line| line.payment.as_deref() == Some(paid.id()) && line.fee == 10),
+        "{lines:?}"
+    );
+    let amounts: Vec<_> =
+        lines.iter().map(|line| (line.kind, line.amount, line.original.unwrap().amount)).collect();
+    assert_eq!(amounts, [(Kind::Dispute, -300, 300), (Kind::Refund, -100, 100), (Kind::Payment, 1000, 1000)]);
+    shop.assert_totals(1000, 100).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn invalid_payments_are_rejected_with_their_cause() {
     let Some(mut shop) = Shop::open().await else { return };
     shop.office.show = show_with(&shop.office.region.app.engine, |facts| {
