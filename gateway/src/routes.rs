@@ -238,9 +238,6 @@ const TABLE: &[Route] = &[
     any("/v1/cinemas", Region).near(Near::AllRegions),
     any("/v1/cinemas/{id}", Home),
     any("/v1/cinemas/{id}/halls", Home),
-    // Any region reaches a book, also while the cinema's home region is lost.
-    any("/v1/cinemas/{id}/gift-codes/lookup", Region),
-    any("/v1/gift-codes/{id}/block", Show),
     any("/v1/cinemas/{id}/takings", Home).reads(Report),
     any("/v1/cinemas/{id}/reports/{*rest}", Home).reads(Report),
     any("/v1/cinemas/{id}/{*rest}", Home),
@@ -276,6 +273,9 @@ const TABLE: &[Route] = &[
     any("/v1/owed-money", Region),
     any("/v1/payouts", Region).reads(Report),
     any("/v1/payout-lines", Region).reads(Report),
+    // Any region reaches a book, also while the cinema's home region is lost.
+    any("/v1/gift-codes/lookup", Region),
+    any("/v1/gift-codes/{id}/block", Show),
     any("/v1/tickets/keys", Region),
     any("/v1/tickets/{id}", Show),
     any("/v1/tickets/{id}/{*rest}", Show),

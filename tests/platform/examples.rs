@@ -153,7 +153,7 @@ async fn sell(examples: &mut Examples, world: &World, admin: &Client, show: &str
     let cinema = text(&admin.get(&format!("/v1/shows/{show}")).await.ok(200), "cinema_id");
     examples.send(admin, "issue_gift_card", &cinema, &[]).await;
     let code = text(&examples.send(admin, "issue_voucher", &cinema, &[]).await, "code");
-    examples.send(&customer, "look_up_gift_code", &cinema, &[("code", &code)]).await;
+    examples.send(&customer, "look_up_gift_code", "", &[("cinema_id", &cinema), ("code", &code)]).await;
     examples.send(&customer, "redeem_voucher", &unpaid, &[("code", &code)]).await;
     examples.send(&customer, "change_items", &unpaid, &[]).await;
     examples.send(&customer, "cancel_reservation", &unpaid, &[]).await;

@@ -31,7 +31,7 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/cinemas/{id}/gift-cards", Permission::Role("gift_code", "issue")),
     ("POST", "/v1/cinemas/{id}/vouchers", Permission::Role("gift_code", "issue")),
     ("GET", "/v1/cinemas/{id}/gift-codes", Permission::Role("gift_code", "read")),
-    ("POST", "/v1/cinemas/{id}/gift-codes/lookup", Permission::SignedIn),
+    ("POST", "/v1/gift-codes/lookup", Permission::SignedIn),
     ("POST", "/v1/gift-codes/{id}/block", Permission::Role("gift_code", "block")),
     ("POST", "/v1/reservations/{id}/vouchers", Permission::OwnerOr("payment", "cash")),
 ];
@@ -214,25 +214,32 @@ pub struct EnteredCode {
     pub code: String,
 }
 
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct CodeLookup {
+    cinema_id: CinemaId,
+    #[schema(max_length = 255, example = "7GQM-2XKD-9TBA-4WZE")]
+    code: String,
+}
+
 /// Look up a gift card or voucher
 ///
 /// Returns the balance or the remaining uses, and changes nothing. After ten unusable codes in a minute, the caller gets
 /// 429 `too-many-codes`.
 #[utoipa::path(
-    post, path = "/v1/cinemas/{id}/gift-codes/lookup", tag = "payments", operation_id = "look_up_gift_code",
-    params(("id" = CinemaId, Path)), request_body = EnteredCode,
+    post, path = "/v1/gift-codes/lookup", tag = "payments", operation_id = "look_up_gift_code",
+    request_body = CodeLookup,
     responses(
         (status = 200, description = "The card or voucher", body = GiftCodeView),
-        (status = 404, description = "`gift-code-unusable`, `not-found`", body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 404, description = "`gift-code-unusable`", body = ProblemDetails, content_type = "application/problem+json"),
     )
 )]
 async fn look_up(
     State(app): State<App>,
     authorized: Authorized,
-    Path(cinema): Path<CinemaId>,
-    Json(body): Json<EnteredCode>,
+    Json(body): Json<CodeLookup>,
 ) -> Result<Json<GiftCodeView>, Problem> {
-    Ok(Json(lookup::usable(&app, &authorized, cinema, &body.code).await?.into()))
+    Ok(Json(lookup::usable(&app, &authorized, body.cinema_id, &body.code).await?.into()))
 }
 
 /// Block a gift card or voucher

@@ -38,8 +38,8 @@ fn card(amount: i64) -> Value {
 }
 
 async fn look_up(caller: &Caller<'_>, cinema: CinemaId, issued: &Answer) -> Answer {
-    let body = json!({"code": issued.body["code"]});
-    caller.send("POST", &format!("/v1/cinemas/{cinema}/gift-codes/lookup"), "k", body).await
+    let body = json!({"cinema_id": cinema, "code": issued.body["code"]});
+    caller.send("POST", "/v1/gift-codes/lookup", "k", body).await
 }
 
 async fn pay(caller: &Caller<'_>, key: &str, held: &Answer, card: &Answer) -> Answer {

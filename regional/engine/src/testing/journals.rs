@@ -55,8 +55,14 @@ pub fn settled_journal() -> Vec<Draft> {
 
 pub fn show_of(drafts: &[Draft]) -> ShowId {
     let events = drafts.iter().flat_map(|d| &d.groups).flat_map(|group| &group.events);
-    let mut facts =
-        events.filter_map(|e| if let Event::Created(facts) = e { Some(facts.show) } else { None });
+    let mut facts = events.filter_map(|e| match e {
+        Event::Created(facts) => Some(facts.show),
+        Event::Book(event) => match **event {
+            show::book::BookEvent::Opened { cinema, .. } => Some(cinema.book()),
+            _ => None,
+        },
+        _ => None,
+    });
     facts.next_back().unwrap()
 }
 

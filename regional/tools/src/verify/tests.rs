@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use deadpool_postgres::Pool;
 use jiff::{SignedDuration, Timestamp};
 use regional::testing::{Database, TestRegion, wait_until};
+use show::book::BookEvent;
 use show::{Event, FORMAT, Key};
 use tokio_util::sync::CancellationToken;
 
@@ -341,4 +342,24 @@ async fn read_models_may_be_ahead_of_the_mark_where_a_majority_holds_the_entry()
     let of_alone = report.breaches.iter().find(|breach| breach.show == shows[1]).unwrap();
     let seq = alone.len();
     assert_eq!(of_alone.detail, format!("the read models stand at {seq}, which 1 of 3 hold"));
+}
+
+#[tokio::test]
+async fn a_payment_by_gift_card_that_the_book_lacks_is_reported() {
+    let region = TestRegion::start(None).await;
+    let mut sales = settled_journal();
+    let mut book = vec![sales[0].clone()];
+    let Event::Created(facts) = book[0].groups[1].events[0].clone() else { panic!("no creation") };
+    let opened =
+        BookEvent::Opened { cinema: facts.cinema, home: facts.home.clone(), currency: facts.currency };
+    book[0].groups[1].events = vec![Event::Book(Box::new(opened))];
+    for draft in &mut sales {
+        if let Event::PaymentStarted { method, .. } = draft.event() {
+            *method = show::Method::GiftCard;
+        }
+    }
+    let ids = [write(&region.app.pool, &sales).await, write(&region.app.pool, &book).await];
+    project(&region, &ids).await;
+    let report = verify(&[store("eu", &region.app.pool)], |_| {}).await.unwrap();
+    assert_eq!(reported(&report), BTreeSet::from([(ids[1], Rule::Payment)]));
 }
