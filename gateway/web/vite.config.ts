@@ -22,7 +22,7 @@ function plainImports(): Plugin {
 }
 
 /**
- * Gives the dialog that changes paid seats its own copy of the modules that it shares with the show page. Otherwise they
+ * Gives the dialogs that change paid seats their own copy of the modules that they share with the show page. Otherwise they
  * would become one more script and one more style sheet of that page, which every customer loads during an on-sale.
  */
 function copySeatMap(): Plugin {
@@ -32,7 +32,7 @@ function copySeatMap(): Plugin {
     apply: 'build',
     enforce: 'pre',
     async resolveId(source, importer) {
-      if (!importer?.endsWith('/change-dialog.tsx') && !importer?.endsWith('?copy')) return undefined;
+      if (!importer || !/(\/(change|exchange|seats)-dialog\.tsx|\?copy)$/.test(importer)) return undefined;
       const found = await this.resolve(source, importer);
       return found && copied.test(found.id) ? `${found.id}?copy` : undefined;
     },

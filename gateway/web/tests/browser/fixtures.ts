@@ -26,6 +26,8 @@ interface Wanted {
   hall?: string;
   grid?: { rows: number; seats: number };
   start?: string;
+  /** For an adult, in cents. */
+  price?: number;
 }
 
 const defaults = new Map<string, { film: Film; cinema: Cinema }>();
@@ -39,7 +41,7 @@ export async function newShow({ region = here, ...wanted }: Wanted = {}): Promis
   const { hall: name = 'Hall', grid = { rows: 8, seats: 20 }, start = `${dayIn(2)}T18:00:00Z` } = wanted;
   const hall = await post(`/v1/cinemas/${cinema.id}/halls`, { name: unique(name), grid });
   const prices = [
-    { seat_type: 'standard', category: 'adult', amount: 1250 },
+    { seat_type: 'standard', category: 'adult', amount: wanted.price ?? 1250 },
     { seat_type: 'standard', category: 'child', amount: 800 },
   ];
   const body = { hall_id: hall.id, movie_id: film.id, starts_at: start, prices, re_entry: true };

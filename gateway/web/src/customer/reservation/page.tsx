@@ -14,6 +14,7 @@ import { ProblemPage } from '../../ui/problem.tsx';
 import { SignedIn } from '../../ui/signed-in.tsx';
 import { clockTime, longDate, setPageCurrency } from '../../ui/time.ts';
 import { FirstPassword } from '../account/first-password.tsx';
+import { ExchangeNote } from './exchange.tsx';
 import { Held } from './held.tsx';
 import { LostLinks } from './lost-links.tsx';
 import { Over } from './over.tsx';
@@ -95,6 +96,7 @@ function ReservationPage() {
           <a href={`/cinemas/${show.cinema_id}`}>{show.cinema_name}</a>, {show.hall_name}
         </p>
       </header>
+      <ExchangeNote reservation={reservation} page="/reservations/" />
       {data && status === 'reserved' ? (
         <Held {...data} reload={reload} />
       ) : status === 'paid' ? (

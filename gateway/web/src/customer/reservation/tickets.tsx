@@ -12,6 +12,7 @@ import { ProblemNote } from '../../ui/problem.tsx';
 import { calendarFile } from './calendar.ts';
 import { CancelDialog } from './cancel-dialog.tsx';
 import type { ChangeDialog } from './change-dialog.tsx';
+import { useExchange } from './exchange.tsx';
 import { saveFile } from './save-file.ts';
 import type { Codes } from './saved.ts';
 
@@ -26,6 +27,7 @@ export function Tickets({ reservation, codes, isOffline, onChange }: Props) {
   const [canceling, cancel] = useState(false);
   const [changing, change] = useState<{ ChangeDialog: typeof ChangeDialog }>();
   const opening = useSubmit(async () => change(await import('./change-dialog.tsx')));
+  const exchange = useExchange({ reservation, page: '/reservations/' });
   // On a phone the customer has scrolled down to pay.
   useEffect(() => {
     scrollTo(0, 0);
@@ -50,6 +52,7 @@ export function Tickets({ reservation, codes, isOffline, onChange }: Props) {
             {text.changeSeats}
           </Button>
         )}
+        {!isOver && !isOffline && valid.length > 0 && exchange.button}
         {!isOver && !isOffline && valid.length > 0 && <Button onClick={() => cancel(true)}>{text.cancel}</Button>}
       </p>
       <ProblemNote problem={opening.problem} />
@@ -64,6 +67,7 @@ export function Tickets({ reservation, codes, isOffline, onChange }: Props) {
           }}
         />
       )}
+      {exchange.dialog}
       {canceling && (
         <CancelDialog
           reservation={reservation}

@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 
 import { call } from '../../api/client.ts';
 import type { Payment, Reservation } from '../../api/types.ts';
+import { ExchangeNote, useExchange } from '../../customer/reservation/exchange.tsx';
 import { booking as bookingText } from '../../text/booking.ts';
 import { bookings as text } from '../../text/bookings.ts';
 import { corrections } from '../../text/corrections.ts';
@@ -16,6 +17,8 @@ import { CancelSeats } from './cancel-seats.tsx';
 import { MoveSeat } from './move-seat.tsx';
 import { Refund } from './refund.tsx';
 import { SendConfirmation } from './send-confirmation.tsx';
+
+const PAGE = '/staff/bookings?reservation=';
 
 interface Props {
   reservation: Reservation;
@@ -33,6 +36,7 @@ export function Booking({ reservation, onChange }: Props) {
     await call('post', '/v1/reservations/{id}/cancel', { path: { id }, body: {} });
     await onChange();
   });
+  const exchange = useExchange({ reservation, page: PAGE });
   const close = () => open(undefined);
   const done = () => {
     close();
@@ -55,6 +59,7 @@ export function Booking({ reservation, onChange }: Props) {
           {reservation.contact_name} {reservation.contact_phone}
         </p>
       </header>
+      <ExchangeNote reservation={reservation} page={PAGE} />
       <div class="table">
         <table>
           <caption class="hidden">{bookingText.seats}</caption>
@@ -108,6 +113,7 @@ export function Booking({ reservation, onChange }: Props) {
         )}
         {canCancel && <Button onClick={() => open('cancel')}>{text.cancelSeats}</Button>}
         {status === 'paid' && <Button onClick={() => open('move')}>{corrections.otherSeat}</Button>}
+        {status === 'paid' && exchange.button}
         {(status === 'paid' || status === 'reserved') && (
           <Button onClick={() => open('confirm')}>{corrections.confirmation}</Button>
         )}
@@ -121,6 +127,7 @@ export function Booking({ reservation, onChange }: Props) {
           {text.waivers} {waivers.map(({ rule, at }) => `${text.rules[rule]} (${instant(at)})`).join(', ')}
         </p>
       )}
+      {exchange.dialog}
       {dialog === 'cancel' ? (
         <CancelSeats reservation={reservation} onDone={done} onClose={close} />
       ) : dialog === 'move' ? (

@@ -1,5 +1,5 @@
-// Finds bookings: `?reference=` shows one, `?show=` lists those of a show. Both are addresses, so that the back button
-// works and colleagues can send each other links.
+// Finds bookings: `?reference=` and `?reservation=` show one, `?show=` lists those of a show. All are addresses, so that
+// the back button works and colleagues can send each other links.
 
 import { call } from '../../api/client.ts';
 import { now } from '../../api/clock.ts';
@@ -17,6 +17,7 @@ import { ShowBookings } from './show-bookings.tsx';
 
 const wanted = new URLSearchParams(location.search);
 const reference = wanted.get('reference')?.trim();
+const reservationId = wanted.get('reservation');
 const showId = wanted.get('show');
 
 function Bookings({ cinema }: { cinema: Cinema }) {
@@ -56,9 +57,16 @@ function Bookings({ cinema }: { cinema: Cinema }) {
           </select>
         </form>
       </div>
+      {reservationId && <ById id={reservationId} />}
       {reference ? <Found reference={reference} /> : showId && <ShowBookings showId={showId} />}
     </>
   );
+}
+
+function ById({ id }: { id: string }) {
+  const { data, problem, reload } = useLoad(() => call('get', '/v1/reservations/{id}', { path: { id } }));
+  if (!data) return problem ? <ProblemPage problem={problem} retry={reload} /> : <div class="loading" />;
+  return <Booking reservation={data} onChange={reload} />;
 }
 
 function Found({ reference }: { reference: string }) {

@@ -32,7 +32,12 @@ export const booking: typeof en = {
   changeSeats: 'Plätze ändern',
   changeHow: (count: number) =>
     `Wählen Sie ${plural(count, { one: '# Platz', other: '# Plätze' })} zum gleichen Preis. Sie können die Plätze dreimal ändern, bis eine Stunde vor Beginn.`,
-  otherPrice: 'Für Plätze zu einem anderen Preis stornieren Sie bitte Ihre Tickets und buchen Sie neu.',
+  otherPrice: 'Für Plätze zu einem anderen Preis tauschen Sie bitte Ihre Tickets um.',
+  exchange: 'Umtauschen',
+  exchanged: 'Tickets dieser Buchung wurden umgetauscht.',
+  exchangeOpen: 'Die alten Tickets gelten, bis die Differenz bezahlt ist.',
+  exchangeFailed: 'Der Umtausch kam nicht zustande. Eine bezahlte Differenz wird erstattet.',
+  otherBooking: 'Zur anderen Buchung',
   changeRefused: 'Diese Plätze lassen sich hier nicht mehr ändern. Bitte wenden Sie sich an das Kino.',
   keepSeats: 'Meine Plätze behalten',
   changed: 'Sie haben neue Tickets. Die ersetzten gelten nicht mehr.',

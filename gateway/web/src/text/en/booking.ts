@@ -33,7 +33,12 @@ export const booking = {
   changeSeats: 'Change seats',
   changeHow: (count: number) =>
     `Choose ${plural(count, { one: '# seat', other: '# seats' })} of the same price. You can change seats three times, until an hour before the show.`,
-  otherPrice: 'For seats of another price, please cancel your tickets and book again.',
+  otherPrice: 'For seats of another price, please exchange your tickets.',
+  exchange: 'Exchange',
+  exchanged: 'Tickets of this booking were exchanged.',
+  exchangeOpen: 'The old tickets stay valid until the difference is paid.',
+  exchangeFailed: 'The exchange did not take place. A difference that was paid is refunded.',
+  otherBooking: 'Open the other booking',
   changeRefused: 'These seats can no longer be changed here. Please ask the cinema.',
   keepSeats: 'Keep my seats',
   changed: 'You have new tickets. The replaced ones are no longer valid.',
