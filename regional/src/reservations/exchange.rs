@@ -15,7 +15,9 @@ use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use show::exchange::{ExchangeCommand, TradeIn, appraise, new_total};
-use show::{Command, Contact, Decision, Event, ReservationStatus, Reserve, SeatSelection, Show, decide};
+use show::{
+    Command, Contact, Decision, Event, Method, ReservationStatus, Reserve, SeatSelection, Show, decide,
+};
 use utoipa::ToSchema;
 
 use super::http::{load_authorized, reference};
@@ -25,6 +27,7 @@ use crate::commands::{CallerContext, DryRun, RequestOrigin, mark_replayed, with_
 use crate::forward::{self, Call};
 use crate::origin::ClientAddress;
 use crate::payments::transfer;
+use crate::shifts::{CashFlow, check_cash};
 
 #[derive(Debug, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -99,7 +102,7 @@ impl ExchangeView {
         (status = 200, description = "The exchange", body = ExchangeView),
         (status = 403, description = "`forbidden`: your roles do not allow you to reserve seats",
          body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 409, description = "`refund-window-closed`, `wrong-state`, `not-on-sale`, `seats-unavailable`, `single-seat-gap` and `companion-alone` with `seats`, `seat-limit`, `category-limit` and `address-limit` with `limit`, `hold-limit` with `until`",
+        (status = 409, description = "`refund-window-closed`, `wrong-state`, `no-open-shift`, `not-on-sale`, `seats-unavailable`, `single-seat-gap` and `companion-alone` with `seats`, `seat-limit`, `category-limit` and `address-limit` with `limit`, `hold-limit` with `until`",
          body = ProblemDetails, content_type = "application/problem+json"),
     )
 )]
@@ -132,6 +135,12 @@ pub async fn exchange(
             Timestamp::now(),
         )
     });
+    // The difference may be refunded from the drawer.
+    if let Ok(TradeIn { by_staff: true, cinema, by, .. }) = trade_in
+        && handle.read(|show| show.claimed_payments(&old).any(|payment| payment.method == Method::Cash))
+    {
+        check_cash(&app, cinema, by, CashFlow::Out).await?;
+    }
     let call = StartExchange {
         old: id,
         trade_in: trade_in.clone().ok(),

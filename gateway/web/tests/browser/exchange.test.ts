@@ -17,11 +17,8 @@ test('a guest exchanges a ticket for a dearer showing and pays the difference', 
 
   await page.getByRole('button', { name: 'Exchange' }).click();
   await page.getByLabel('Showing').selectOption(second);
-  // Only the second show has this price, and only a free seat states it.
-  await page
-    .getByRole('gridcell', { name: /15[.,]00/ })
-    .first()
-    .press('Space');
+  // The price distinguishes the second show's map from the first.
+  await page.getByRole('gridcell', { name: /^Row A, seat 1,.*15[.,]00/ }).press('Space');
   await page.getByText(/To pay: \D*2[.,]50/).waitFor();
   await check(page, 'exchange');
   await page.getByRole('button', { name: 'Exchange now' }).click();

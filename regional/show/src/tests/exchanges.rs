@@ -3,7 +3,7 @@
 use proptest::prelude::{ProptestConfig, any, proptest};
 
 use super::*;
-use crate::exchange::{ExchangeCommand, appraise, payment_id};
+use crate::exchange::{ExchangeCommand, TransferClaim, appraise, payment_id};
 use crate::ledger::Ledger;
 
 /// Two shows of one cinema, and one customer.
@@ -110,6 +110,11 @@ impl Cinema {
             faults.extend(ledger.finish(&stage.show));
             assert!(faults.is_empty(), "{faults:?}");
         }
+        let claims: Vec<_> =
+            self.stages.iter().flat_map(|stage| TransferClaim::all_of(&stage.show)).collect();
+        for claim in claims {
+            assert!(claim.holds(&self.stage(claim.old_show).show), "{claim:?}");
+        }
         let payments = self.stages.iter().flat_map(|stage| stage.show.payments.values());
         payments
             .filter(|p| p.method == Method::Card)
@@ -160,6 +165,15 @@ fn an_outage_neither_frees_the_new_seats_nor_causes_a_fee() {
     cinema.pass(23 * 3_600);
     assert!(cinema.stages[1].show.payments[&payment_id(new)].is_open());
     assert_eq!((cinema.finish(), cinema.status(new)), ((1_000, 0), ReservationStatus::Paid));
+}
+
+#[test]
+fn new_tickets_without_a_transfer_contradict_the_old_show() {
+    let mut cinema = Cinema::new();
+    let old = cinema.buy(&["A3"]);
+    let new = cinema.exchange(old, 1, &["A3"]).unwrap();
+    cinema.stages[1].settle(payment_id(new), Outcome::Completed);
+    assert!(!TransferClaim::all_of(&cinema.stages[1].show)[0].holds(&cinema.stages[0].show));
 }
 
 #[test]

@@ -76,7 +76,7 @@ impl Books {
 }
 
 /// The store whose copy of a journal a new leader would continue, and its last entry. Archived copies do not count.
-async fn newest(stores: &[Store], id: ShowId) -> anyhow::Result<Option<(&Store, i64)>> {
+pub(super) async fn newest(stores: &[Store], id: ShowId) -> anyhow::Result<Option<(&Store, i64)>> {
     let mut heads = Vec::new();
     for store in stores {
         let head = journal::head(&store.client().await?, id).await?;

@@ -10,6 +10,7 @@ use futures::TryStreamExt;
 use jiff::Timestamp;
 use replication::Ballot;
 use show::book_ledger::Claim;
+use show::exchange::TransferClaim;
 use show::ledger::Ledger;
 use show::{CommandRecord, Event, Show};
 use tokio_postgres::{IsolationLevel, Row, Transaction};
@@ -72,6 +73,7 @@ pub(super) struct Checked {
     pub hash_at: Option<Vec<u8>>,
     /// The book that the journal is or uses, and what the journal states about it.
     pub claims: Option<(ShowId, Vec<Claim>)>,
+    pub transfers: Vec<TransferClaim>,
 }
 
 /// Reads the head alone. None if the store has no head of the show.
@@ -255,7 +257,7 @@ impl<'a> Reading<'a> {
         self.head_fits();
         let archived = self.head.is_archived();
         let mut behind = false;
-        let mut claims = None;
+        let (mut claims, mut transfers) = (None, Vec::new());
         if let Some(Fold { state: Some(state), ledger, projected }) = self.fold.take()
             && !archived
         {
@@ -263,6 +265,7 @@ impl<'a> Reading<'a> {
                 self.findings.add(self.head.seq, fault.into(), detail);
             }
             let facts = &state.plan.facts;
+            transfers = TransferClaim::all_of(&state);
             let made = Claim::all_of(&state);
             claims = (state.book.is_some() || !made.is_empty()).then_some((facts.cinema.book(), made));
             if facts.show != self.show {
@@ -278,7 +281,16 @@ impl<'a> Reading<'a> {
             }
         }
         let Self { findings, entries, ahead, hash_at, .. } = self;
-        Ok(Checked { entries, archived, behind, ahead, breaches: findings.breaches, hash_at, claims })
+        Ok(Checked {
+            entries,
+            archived,
+            behind,
+            ahead,
+            breaches: findings.breaches,
+            hash_at,
+            claims,
+            transfers,
+        })
     }
 
     fn head_fits(&mut self) {

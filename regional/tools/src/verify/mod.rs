@@ -7,6 +7,7 @@
 
 mod books;
 mod breach;
+mod exchanges;
 #[cfg(test)]
 mod following;
 mod journal;
@@ -79,6 +80,7 @@ pub async fn verify(stores: &[Store], read: impl Fn(&[Breach])) -> anyhow::Resul
     for store in stores {
         report.regions.insert(store.region.clone(), Summary::default());
     }
+    let mut transfers = std::collections::BTreeSet::<show::exchange::TransferClaim>::new();
     let mut books = books::Books::new(jiff::Timestamp::now());
     let (pauses, mut after) = (AtomicU32::new(PAUSES), None);
     loop {
@@ -88,6 +90,8 @@ pub async fn verify(stores: &[Store], read: impl Fn(&[Breach])) -> anyhow::Resul
             .boxed_local();
         while let Some(of_show) = checked.try_next().await? {
             of_show.checked.iter().for_each(|(_, checked)| books.add(checked));
+            transfers
+                .extend(of_show.checked.iter().flat_map(|(_, checked)| checked.transfers.iter().copied()));
             report.add(of_show, &read);
         }
         drop(checked);
@@ -101,6 +105,7 @@ pub async fn verify(stores: &[Store], read: impl Fn(&[Breach])) -> anyhow::Resul
         read(&breaches);
         report.add_breaches(breaches);
     }
+    report.add_breaches(exchanges::compare(transfers, stores).await?);
     report.add_breaches(books.compare(stores).await?);
     report.breaches.sort_by(|a, b| (&a.region, a.show, a.seq).cmp(&(&b.region, b.show, b.seq)));
     Ok(report)

@@ -102,7 +102,8 @@ function NewSeats({ show, hall, old, reservation, page, onClose }: Props & ShowA
     else if (map?.statusOf(seat) === 'f') setPicked([...chosen, seat]);
   };
   const problem = submit.problem ?? quoted.problem;
-  const hasFood = reservation.items.length > 0 && old.length === reservation.seats.length;
+  const hasFood =
+    reservation.breakdown?.lines.some(({ kind }) => kind === 'item') && old.length === reservation.seats.length;
   return (
     <>
       <p>

@@ -58,7 +58,10 @@ export function Payment({ reservation: { id, total }, onBack, onPaid }: Props) {
     if (payment.status === 'failed') throw new Problem(409, { code: 'payment-declined' });
     // The bookings page shows a payment that is completed later.
     if (payment.status === 'pending') return;
-    onPaid(await call('get', '/v1/reservations/{id}', { path }), method === 'cash' ? change : 0);
+    const paid = await call('get', '/v1/reservations/{id}', { path });
+    // An exchange can fail after its difference was paid, or wait for another region. The booking shows which.
+    if (paid.exchanged_from && paid.status !== 'paid') location.href = `/staff/bookings?reservation=${id}`;
+    else onPaid(paid, method === 'cash' ? change : 0);
   });
 
   return (
