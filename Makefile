@@ -4,7 +4,7 @@ SHELL := /bin/sh
 # Finds a cargo that was installed after this shell was started.
 export PATH := $(PATH):$(HOME)/.cargo/bin
 
-.PHONY: help setup pages build up test test-long lint bench figures model sim chaos clean
+.PHONY: help setup pages build up test test-long lint bench figures model sim year chaos clean
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-9s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -55,6 +55,9 @@ model: setup ## Explore the model of the replication protocol in its long form; 
 
 sim: setup ## Run the simulation: SEEDS=100000 runs for a night, SEED=n prints one seed in detail
 	SEEDS=$(SEEDS) SEED=$(SEED) FIRST=$(FIRST) cargo run --locked -p simulation
+
+year: setup ## Simulate a year of a chain and compare its books with the provider's: SEED=n, DAYS=30, FAULTS=all
+	SEED=$(SEED) DAYS=$(DAYS) FAULTS=$(FAULTS) cargo run --locked -p simulation --bin year
 
 chaos: setup ## Run a platform while injecting real faults: MINUTES=60 runs longer, SEED=n repeats a schedule
 	@scripts/chaos --minutes $(or $(MINUTES),3) $(if $(SEED),--seed $(SEED)) $(ARGS)

@@ -116,9 +116,7 @@ impl World {
         }
         let at = usize::try_from(no).unwrap_or(0);
         let user = self.clients[at].user;
-        let show = u8::try_from(self.chance.below(self.setup.shows.into())).unwrap_or(0);
-        let known = self.known(show, user);
-        let Some((what, request)) = self.choose_request(show, user, &known) else {
+        let Some((show, what, request)) = self.choose(no, user) else {
             let later = self.soon(self.setup.think.0, self.setup.think.1);
             self.queue.push(later, Event::Client(no));
             return;
@@ -134,6 +132,16 @@ impl World {
             self.counts.add("client: twice at once");
             self.call(no);
         }
+    }
+
+    fn choose(&mut self, no: u32, user: UserId) -> Option<(u8, &'static str, Option<Command>)> {
+        if self.day.is_some() {
+            let (show, what, command) = self.choose_purchase(no, user)?;
+            return Some((self.names.show(show)?, what, Some(command)));
+        }
+        let show = u8::try_from(self.chance.below(self.setup.shows.into())).unwrap_or(0);
+        let known = self.known(show, user);
+        self.choose_request(show, user, &known).map(|(what, request)| (show, what, request))
     }
 
     fn with_key(&mut self, user: UserId, command: Command) -> CommandRequest {

@@ -59,6 +59,9 @@ pub enum Event {
     Late(PaymentId),
     /// The customer's bank decides on a pending refund.
     RefundEnds(RefundId),
+    /// The customer's bank rejects a pending payment, or opens or closes a dispute of a captured one.
+    BankDecides(PaymentId),
+    ForwardTimesOut(u64),
     Client(u32),
     /// A client's call ended without an answer.
     CallLost(u64),

@@ -19,6 +19,8 @@ pub enum Fault {
     StoreSlow(u8),
     /// A whole region: its processes and its store.
     RegionLost(u8),
+    /// The same, until all faults end.
+    RegionLostToTheEnd(u8),
     RegistryAway,
     RegistryElects,
     Move,
@@ -51,6 +53,10 @@ impl World {
             at += self.chance.between(self.setup.pause.0, self.setup.pause.1);
         }
         self.plan_script();
+        if let Some(region) = self.day.as_ref().and_then(|day| day.lost_region) {
+            self.queue.push(self.setup.chaos / 3, Event::Fault(self.faults.len()));
+            self.faults.push(Fault::RegionLostToTheEnd(region));
+        }
         let end = self.setup.chaos;
         self.queue.push(end, Event::AllHeals);
     }
@@ -147,7 +153,7 @@ impl World {
                 self.databases[usize::from(*region)].slow_until = until;
                 return;
             }
-            Fault::RegionLost(region) => {
+            Fault::RegionLost(region) | Fault::RegionLostToTheEnd(region) => {
                 self.databases[usize::from(*region)].crash();
                 for slot in 0..self.setup.slots {
                     self.kill(ProcessPlace { region: *region, slot });
@@ -351,7 +357,7 @@ fn name(fault: &Fault) -> &'static str {
         Fault::StoreCrash(_) => "fault: store killed",
         Fault::StoreRestored(_) => "fault: store restored",
         Fault::StoreSlow(_) => "fault: store slow",
-        Fault::RegionLost(_) => "fault: region lost",
+        Fault::RegionLost(_) | Fault::RegionLostToTheEnd(_) => "fault: region lost",
         Fault::RegistryAway => "fault: registry away",
         Fault::RegistryElects => "fault: registry elects",
         Fault::Move => "fault: move",

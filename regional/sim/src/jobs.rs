@@ -7,6 +7,7 @@ use common::{PaymentId, RefundId};
 use jiff::SignedDuration;
 use show::refund_steps::{RefundCall, RefundNext, RefundSteps, Refunded};
 use show::steps::{Call, Next, ProviderError, Steps, goes_back_by_provider, payment_deadline, waiting};
+use show::vouchers::VoucherEvent;
 use show::{
     Command, CommandRecord, CommandRequest, Event as Happened, Method, Outcome, Owned, Payment,
     PaymentStatus, Show, WithId,
@@ -52,7 +53,7 @@ pub enum Job {
 }
 
 impl World {
-    fn committed_show(&self, at: ProcessPlace, show: u8) -> Option<&Show> {
+    pub fn committed_show(&self, at: ProcessPlace, show: u8) -> Option<&Show> {
         let led_show = self.processes.get(&at)?.led_shows.get(&show)?;
         let is_committed = led_show.leader.committed() > 0;
         led_show.states.as_ref().filter(|_| is_committed).map(|states| states.committed.as_ref())
@@ -66,13 +67,12 @@ impl World {
                 Happened::PaymentStarted { payment, .. } | Happened::PaymentPrepared { payment, .. } => {
                     payments.push(*payment)
                 }
-                Happened::RefundStarted { refund, .. } | Happened::PaymentUnclaimed { refund, .. } => {
-                    refunds.push(*refund);
+                Happened::Voucher(event) => {
+                    if let VoucherEvent::Requested { id, voucher, .. } = **event {
+                        self.redeem(run_id, id, voucher);
+                    }
                 }
-                Happened::Canceled(cancellation) => {
-                    refunds.extend(cancellation.refund.as_ref().map(|back| back.refund));
-                }
-                _ => {}
+                _ => refunds.extend(event.started_refund()),
             }
         }
         for payment in payments {
@@ -221,7 +221,7 @@ impl World {
         u32::try_from(self.chance.below(1 << 32)).unwrap_or(0)
     }
 
-    fn execute_internal(
+    pub fn execute_internal(
         &mut self,
         run_id: ProcessRun,
         show: common::ShowId,
@@ -344,6 +344,8 @@ impl World {
             for refund in found.refunds {
                 self.start_refund_job(run_id, show, refund, RefundSteps::settle());
             }
+            self.reconcile_vouchers(run_id, show, now);
+            self.compare_disputes(run_id, show);
             if found.called_off {
                 let command = Command::CancelRest { limit: 3, chance: self.chance32() };
                 self.execute_internal(run_id, self.names.shows[usize::from(show)], command, ReplyTo::Discard);

@@ -16,6 +16,7 @@ use crate::kind::{Payload, Sim};
 use crate::process::wall;
 use crate::trace;
 use crate::world::World;
+use crate::year::{book_opening, company_of};
 
 /// An attempt to lead is abandoned after this time.
 const PATIENCE: Ms = 4_000;
@@ -62,6 +63,7 @@ pub struct Batch {
 pub enum ReplyTo {
     Call { call: u64, attempt: u32 },
     Job(u64),
+    Forwarded(u64),
     Discard,
 }
 
@@ -414,7 +416,13 @@ impl World {
         groups.push(group(vec![led]));
         if state.is_none() {
             let facts = self.facts[usize::from(show)].clone();
-            groups.push(group(vec![Happened::Created(Box::new(facts))]));
+            match self.day.as_ref().filter(|_| facts.show.is_book()) {
+                Some(day) => {
+                    let opening = book_opening(&facts, &day.gift_cards[company_of(facts.show)]);
+                    groups.extend(opening.into_iter().map(|event| group(vec![event])));
+                }
+                None => groups.push(group(vec![Happened::Created(Box::new(facts))])),
+            }
         }
         let led = Payload::new(groups);
         let last = log.last().map(Entry::mark).unwrap_or_default();
@@ -450,6 +458,7 @@ impl World {
     pub fn answer(&mut self, run_id: ProcessRun, reply_to: ReplyTo, response: ShowAnswer) {
         match reply_to {
             ReplyTo::Discard => {}
+            ReplyTo::Forwarded(id) => self.forward_returns(run_id, id, &response),
             ReplyTo::Job(job) => self.job_receives(run_id, job, response),
             ReplyTo::Call { call, attempt } => {
                 let Some(region) = self.calls.get(&call).map(|call| call.gateway) else { return };

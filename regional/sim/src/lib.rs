@@ -4,6 +4,7 @@
 //! without I/O, tasks or clocks, and a network, stores and a provider that fail in every way that
 //! `docs/protocol.md` names. `docs/simulation.md` describes what is simulated and what is not.
 
+mod bank;
 mod client;
 mod counts;
 mod database;
@@ -11,6 +12,7 @@ mod deciding;
 mod event;
 mod faults;
 mod fold;
+mod forward;
 mod gateway;
 mod jobs;
 mod kind;
@@ -28,6 +30,7 @@ mod trace;
 mod truth;
 mod view;
 mod world;
+pub mod year;
 
 pub use counts::{Counts, EXPECTED};
 pub use run::{HEALED_WITHIN, Run, run, run_with};

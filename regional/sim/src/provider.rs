@@ -6,9 +6,9 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use common::{PaymentId, RefundId};
-use show::PaymentStatus;
 use show::refund_steps::Refunded;
 use show::steps::{Charge, ChargeStatus, ProviderError};
+use show::{Dispute, DisputeStatus, PaymentStatus};
 
 use crate::event::{
     Event, Message, Ms, Place, ProcessEvent, ProcessRun, ProviderAnswer, ProviderCall, ProviderRecord,
@@ -38,12 +38,13 @@ pub struct BookedRefund {
 pub struct Provider {
     pub charges: BTreeMap<PaymentId, Booked>,
     pub refunds: Vec<BookedRefund>,
+    pub disputes: BTreeMap<PaymentId, Dispute>,
 }
 
 impl Provider {
     fn charge(&mut self, payment: PaymentId, amount: i64, token: &str) -> Booked {
         let status = match token {
-            "late" | "abandoned" => ChargeStatus::Pending,
+            "late" | "abandoned" | "rejected" => ChargeStatus::Pending,
             "declined" | "fickle" => ChargeStatus::Declined,
             _ => ChargeStatus::Succeeded,
         };
@@ -81,6 +82,9 @@ impl Provider {
         if amount > booked.amount - booked.refunded {
             return refused("amount_too_large");
         }
+        let is_disputed =
+            self.disputes.get(&payment).is_some_and(|dispute| dispute.status != DisputeStatus::Won);
+        let status = if is_disputed { Refunded::Failed("charge_disputed".into()) } else { status };
         if !matches!(status, Refunded::Failed(_)) {
             booked.refunded += amount;
         }
@@ -101,6 +105,9 @@ fn charge_record(payment: PaymentId, booked: &Booked) -> ProviderRecord {
 impl World {
     /// A call reached the provider. `run_id` is the process that still waits for the answer, if any.
     pub fn provider_receives(&mut self, job: u64, run_id: Option<ProcessRun>, provider_call: ProviderCall) {
+        if self.forward_call(job, run_id, &provider_call) {
+            return;
+        }
         let now = self.now;
         let answer = match provider_call {
             ProviderCall::Charge { payment, amount, token } => {
@@ -121,6 +128,9 @@ impl World {
                 if is_new && ["late", "fickle"].contains(&&*token) {
                     let at = self.soon(500, 6_000);
                     self.queue.push(at, Event::Late(payment));
+                }
+                if is_new && ["rejected", "disputed"].contains(&&*token) {
+                    self.plan_bank_decision(payment);
                 }
                 if !is_new && booked.status == ChargeStatus::Canceled {
                     self.counts.add("provider: late charge defeated");
@@ -173,7 +183,7 @@ impl World {
         }
     }
 
-    fn send_provider_answer(&mut self, job: u64, run_id: Option<ProcessRun>, answer: ProviderAnswer) {
+    pub fn send_provider_answer(&mut self, job: u64, run_id: Option<ProcessRun>, answer: ProviderAnswer) {
         let Some(run_id) = run_id else { return };
         let open = self.is_open(Place::Provider, Place::Region(run_id.at.region));
         if !open || self.chance.chance(self.setup.provider) {

@@ -23,9 +23,13 @@ use crate::trace::Trace;
 use crate::truth::Truth;
 use crate::view::{Names, View};
 use crate::world::{Violation, World};
+use crate::year::{self, DayPlan};
 
 /// The time after everything healed within which every show must serve, and all payments must be settled.
 pub const HEALED_WITHIN: Ms = 60_000;
+
+/// A day of the year also waits for the end of partly paid holds, which a new leader can extend, and for their refunds.
+const DAY_SETTLED_WITHIN: Ms = 3 * HEALED_WITHIN;
 
 /// The result of a seed.
 pub struct Run {
@@ -49,14 +53,8 @@ pub fn run(seed: u64, without: Option<Rule>, in_words: bool) -> Run {
 
 /// The same, with an emphasis on some kinds of faults.
 pub fn run_with(seed: u64, without: Option<Rule>, emphasis: Option<Emphasis>, in_words: bool) -> Run {
-    let mut world = World::new(seed, BrokenRule(without), emphasis, in_words);
-    let mut events = 0;
-    while world.step() {
-        events += 1;
-        if events % 64 == 0 && world.is_over() {
-            break;
-        }
-    }
+    let mut world = World::new(seed, BrokenRule(without), emphasis, None, in_words);
+    let events = world.run_to_end();
     let history = world.finish();
     let served = world.healed_at.zip(world.served_at.iter().copied().collect::<Option<Vec<Ms>>>());
     let served_after = served.and_then(|(healed, at)| at.into_iter().max().map(|last| last - healed));
@@ -73,12 +71,25 @@ pub fn run_with(seed: u64, without: Option<Rule>, emphasis: Option<Emphasis>, in
 }
 
 impl World {
-    fn new(seed: u64, rules: BrokenRule, emphasis: Option<Emphasis>, in_words: bool) -> Self {
+    pub(crate) fn new(
+        seed: u64,
+        rules: BrokenRule,
+        emphasis: Option<Emphasis>,
+        day: Option<DayPlan>,
+        in_words: bool,
+    ) -> Self {
         let mut chance = Random::new(seed);
-        let setup = Setup::new(&mut chance, emphasis);
+        let mut setup = Setup::new(&mut chance, emphasis);
+        if let Some(day) = &day {
+            setup = day.setup(setup);
+        }
         let regions: Vec<RegionName> = setup::names(setup.regions);
         let homes = |no: u8| regions[usize::from(no) % regions.len()].clone();
-        let facts: Vec<_> = (0..setup.shows).map(|no| setup::facts(no, &homes(no), &mut chance)).collect();
+        let facts: Vec<_> = if day.is_some() {
+            year::journals(&regions, &mut chance)
+        } else {
+            (0..setup.shows).map(|no| setup::facts(no, &homes(no), &mut chance)).collect()
+        };
         let names = Names { shows: facts.iter().map(|facts| facts.show).collect(), regions: regions.clone() };
         let limits = if setup.small_messages {
             Limits { message: 1, kept: 2_000, under_way: 3 }
@@ -97,6 +108,8 @@ impl World {
         let shows = usize::from(setup.shows);
         let mut world = Self {
             now: 0,
+            day,
+            forwarded: BTreeMap::new(),
             rules,
             limits,
             queue: Queue::default(),
@@ -128,6 +141,18 @@ impl World {
         };
         world.begin();
         world
+    }
+
+    /// Returns the number of events.
+    pub fn run_to_end(&mut self) -> u64 {
+        let mut events = 0_u64;
+        while self.step() {
+            events += 1;
+            if events.is_multiple_of(64) && self.is_over() {
+                break;
+            }
+        }
+        events
     }
 
     fn begin(&mut self) {
@@ -164,7 +189,12 @@ impl World {
     fn is_over(&self) -> bool {
         let Some(healed) = self.healed_at else { return false };
         if self.now > healed + HEALED_WITHIN {
-            return self.served_at.contains(&None) || !self.waits_for_a_bank();
+            let waits = if self.day.is_some() {
+                self.now < healed + DAY_SETTLED_WITHIN && self.unsettled().is_some()
+            } else {
+                self.waits_for_a_bank()
+            };
+            return self.served_at.contains(&None) || !waits;
         }
         self.now > healed + 3_000 && self.served_at.iter().all(Option::is_some) && self.unsettled().is_none()
     }
@@ -198,6 +228,17 @@ impl World {
             if let Some(refund) = show.refunds.values().find(|refund| refund.is_open()) {
                 return Some(format!("{} has no outcome", refund.id));
             }
+            if let Some((id, _)) = show.redemptions.iter().find(|(_, found)| found.due_at().is_some()) {
+                return Some(format!("{id} has no outcome"));
+            }
+            let mut held =
+                show.reservations.values().filter(|held| held.status == ReservationStatus::Reserved);
+            if let Some(held) = held.find(|held| show.paid_minor(held) > 0) {
+                return Some(format!("{} is partly paid", held.id));
+            }
+        }
+        if let Some(id) = self.unsettled_dispute() {
+            return Some(format!("the dispute of {id} is not settled"));
         }
         for (id, charge) in &self.provider.charges {
             let captured = charge.status == show::steps::ChargeStatus::Succeeded;
@@ -225,7 +266,7 @@ impl World {
     }
 
     /// Ends the run: checks liveness, and runs the history checker.
-    fn finish(&mut self) -> History {
+    pub fn finish(&mut self) -> History {
         if self.broken.is_none() {
             let late: Vec<usize> =
                 (0..self.served_at.len()).filter(|show| self.served_at[*show].is_none()).collect();

@@ -15,6 +15,7 @@ use crate::counts::Counts;
 use crate::database::Database;
 use crate::event::{Event, Message, Ms, Place, ProcessPlace, ProcessRun, Queue};
 use crate::faults::Fault;
+use crate::forward::Forwarded;
 use crate::gateway::Call;
 use crate::kind::BrokenRule;
 use crate::process::Process;
@@ -25,6 +26,7 @@ use crate::setup::Setup;
 use crate::trace::Trace;
 use crate::truth::Truth;
 use crate::view::{Names, View};
+use crate::year::DayPlan;
 
 /// An invariant that does not hold.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,6 +40,8 @@ pub struct Violation {
 pub struct World {
     pub now: Ms,
     pub setup: Setup,
+    /// Present if the run is a day of [`crate::year`].
+    pub(crate) day: Option<DayPlan>,
     pub rules: BrokenRule,
     pub limits: Limits,
     pub chance: Random,
@@ -56,6 +60,7 @@ pub struct World {
     /// The copy of the registry in each region's gateway.
     pub gateways: Vec<View>,
     pub calls: BTreeMap<u64, Call>,
+    pub forwarded: BTreeMap<u64, Forwarded>,
     pub clients: Vec<Client>,
     pub provider: Provider,
     pub truths: Vec<Truth>,
@@ -159,6 +164,8 @@ impl World {
             }
             Event::Late(payment) => self.comes_true(payment),
             Event::RefundEnds(refund) => self.refund_ends(refund),
+            Event::BankDecides(payment) => self.bank_decides(payment),
+            Event::ForwardTimesOut(id) => self.forward_times_out(id),
             Event::Client(client) => self.client_acts(client),
             Event::CallLost(call) => self.call_lost(call),
             Event::Snapshot => self.back_up(),

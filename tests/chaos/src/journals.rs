@@ -127,6 +127,7 @@ fn refunds(journals: &[Journal]) -> BTreeMap<RefundId, PaymentId> {
         Event::RefundStarted { refund, payment, .. }
         | Event::PaymentUnclaimed { refund, payment }
         | Event::StrayReturned { refund, payment, .. } => Some((*refund, *payment)),
+        Event::MoneyReturned(back) => Some((back.refund, back.payment)),
         Event::Canceled(cancellation) => {
             cancellation.refund.as_ref().map(|refund| (refund.refund, refund.payment))
         }

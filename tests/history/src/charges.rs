@@ -1,5 +1,6 @@
 //! Checks S5: every captured amount is for one paid reservation, or was refunded or is owed. Compares the provider's
-//! charges with the journals, at a time when no payment or refund is open.
+//! charges with the journals, at a time when no payment or refund is open. A book of gift cards and the old show of an
+//! exchange are checked like the provider.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,14 +15,15 @@ pub fn compare(books: &ProviderRecords, halls: &BTreeMap<ShowId, ShowState>) -> 
     let mut seen: BTreeSet<PaymentId> = BTreeSet::new();
     let mut back: BTreeMap<PaymentId, i64> = BTreeMap::new();
     let mut made: BTreeSet<RefundId> = BTreeSet::new();
-    for refund in &books.refunds {
+    let records = || std::iter::once(books).chain(halls.values().map(|hall| &hall.provided));
+    for refund in records().flat_map(|records| &records.refunds) {
         *back.entry(refund.charge).or_default() += refund.amount;
         if !made.insert(refund.id) {
             wrong.push((refund.charge.show(), format!("{} was refunded twice", refund.id)));
         }
     }
     let mut captured: BTreeSet<PaymentId> = BTreeSet::new();
-    for charge in books.charges.iter().filter(|charge| charge.captured) {
+    for charge in records().flat_map(|records| &records.charges).filter(|charge| charge.captured) {
         captured.insert(charge.id);
         let show = charge.id.show();
         if !seen.insert(charge.id) {
@@ -59,7 +61,7 @@ pub fn compare(books: &ProviderRecords, halls: &BTreeMap<ShowId, ShowState>) -> 
             if paid.by_provider && paid.came && !captured.contains(id) {
                 wrong.push((*show, format!("{id} is journaled as captured, but was not")));
             }
-            let pays = paid.came && paid.now.refunded < paid.amount;
+            let pays = paid.came && !paid.is_partial && paid.now.refunded < paid.amount;
             if let (true, Some(reservation)) = (pays, paid.reservation)
                 && let Some(other) = paid_for.insert(reservation, id)
             {
@@ -71,6 +73,9 @@ pub fn compare(books: &ProviderRecords, halls: &BTreeMap<ShowId, ShowState>) -> 
                 wrong.push((*show, format!("{id} is still open")));
             }
         }
+        wrong.extend(
+            hall.kept_for_nothing().map(|id| (*show, format!("{id} bought no tickets, but is kept"))),
+        );
         let pays_for = hall.pays_for();
         for (id, held) in hall.reservations.iter().filter(|(_, held)| held.now.status == "paid") {
             if !pays_for.contains_key(id) {

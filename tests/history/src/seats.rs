@@ -3,10 +3,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use common::{PaymentId, RefundId, ReservationId};
+use common::{GiftCodeId, PaymentId, RefundId, ReservationId};
+use show::book::{BookEvent, Worth};
 use show::{CommandRecord, Event, SeatLine};
 
-use super::{ModelPayment, ModelReservation};
+use super::{Charge, ModelPayment, ModelReservation, ProviderRecords, ProviderRefund};
 
 /// The state after reading a journal.
 #[derive(Clone, Debug, Default)]
@@ -16,6 +17,10 @@ pub struct ShowState {
     pub reservations: BTreeMap<ReservationId, Held>,
     pub payments: BTreeMap<PaymentId, Paid>,
     pub refunds: BTreeMap<RefundId, Back>,
+    /// What this journal did as a provider: it paid with gift cards, or with tickets that were exchanged.
+    pub provided: ProviderRecords,
+    balances: BTreeMap<GiftCodeId, i64>,
+    cards: BTreeMap<PaymentId, GiftCodeId>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -23,7 +28,10 @@ pub struct Held {
     pub now: ModelReservation,
     /// The seats that it had when it ended.
     given_up: Vec<u32>,
+    /// The payment that issued the tickets.
     paid_with: Option<PaymentId>,
+    /// The captured payments, including partial ones.
+    payments: Vec<PaymentId>,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -36,6 +44,10 @@ pub struct Paid {
     pub owed: i64,
     /// What staff returned without the provider.
     pub returned_manually: i64,
+    /// What pays for another reservation since an exchange.
+    transferred: i64,
+    /// It left a part of the total due.
+    pub is_partial: bool,
     pub by_provider: bool,
     pub now: ModelPayment,
 }
@@ -90,13 +102,36 @@ impl ShowState {
                 }
             }
             Event::PaymentPrepared { .. }
-            | Event::Book(_)
+            | Event::ExchangeStarted { .. }
+            | Event::ExchangeDeclined { .. }
             | Event::Voucher(_)
             | Event::PaymentDisputed { .. }
             | Event::PaymentPending { .. }
             | Event::StrayReturned { .. } => {}
-            Event::PaymentCompleted { payment, .. } => {
+            Event::Book(event) => self.book_event(event)?,
+            Event::Exchanged { payment, shares, .. } => {
+                for share in shares {
+                    let paid = self.paid(&share.payment)?;
+                    paid.transferred += share.amount;
+                    if !paid.came || paid.kept() < 0 {
+                        return Err(("S5", format!("more of {} is exchanged than was kept", share.payment)));
+                    }
+                }
+                let amount = shares.iter().map(|share| share.amount).sum();
+                self.provided.charges.push(Charge { id: *payment, amount, captured: true });
+            }
+            Event::TransferReturned { payment, refund, shares } => {
+                for share in shares {
+                    self.paid(&share.payment)?.transferred -= share.amount;
+                }
+                let amount = shares.iter().map(|share| share.amount).sum();
+                self.provided.refunds.push(ProviderRefund { id: *refund, charge: *payment, amount });
+            }
+            Event::MoneyReturned(back) => self.give_back(back.refund, back.payment, back.amount)?,
+            Event::PaymentCompleted { payment, .. } | Event::PartPaid { payment } => {
+                let is_partial = matches!(event, Event::PartPaid { .. });
                 let paid = self.paid(payment)?;
+                paid.is_partial = is_partial;
                 (paid.came, paid.now.status) = (true, "completed".into());
                 let reservation = paid.reservation;
                 if let Some(reservation) = reservation {
@@ -107,8 +142,11 @@ impl ShowState {
                             format!("{payment} pays for {reservation}, whose status is {}", held.now.status),
                         ));
                     }
-                    held.now.status = "paid".into();
-                    held.paid_with = Some(*payment);
+                    held.payments.push(*payment);
+                    if !is_partial {
+                        held.now.status = "paid".into();
+                        held.paid_with = Some(*payment);
+                    }
                 }
             }
             Event::PaymentFailed { payment, .. } => self.paid(payment)?.now.status = "failed".into(),
@@ -136,9 +174,8 @@ impl ShowState {
                 self.give_back(*refund, *payment, *amount)?;
                 let paid = self.paid(payment)?;
                 paid.owed = (paid.owed - amount).max(0);
-                let whole = paid.now.refunded == paid.amount;
-                if let (true, Some(reservation)) = (whole, paid.reservation)
-                    && !self.held(&reservation)?.now.seats.is_empty()
+                if let Some(reservation) = paid.reservation
+                    && self.is_fully_refunded(&reservation)
                 {
                     self.end(&reservation, "refunded", *release)?;
                 }
@@ -202,6 +239,46 @@ impl ShowState {
         Ok(())
     }
 
+    fn book_event(&mut self, event: &BookEvent) -> Result<(), (&'static str, String)> {
+        let (card, change) = match *event {
+            BookEvent::Issued(issue) => match issue.worth {
+                Worth::GiftCard { amount, .. } => (issue.id, amount),
+                Worth::Voucher { .. } => return Ok(()),
+            },
+            BookEvent::Taken { payment, card, amount } => {
+                self.cards.insert(payment, card);
+                self.provided.charges.push(Charge { id: payment, amount, captured: true });
+                (card, -amount)
+            }
+            BookEvent::PutBack { refund, payment, amount } => {
+                self.provided.refunds.push(ProviderRefund { id: refund, charge: payment, amount });
+                (*self.cards.get(&payment).ok_or_else(|| ("S5", format!("{payment} was not taken")))?, amount)
+            }
+            _ => return Ok(()),
+        };
+        let balance = self.balances.entry(card).or_default();
+        *balance += change;
+        if *balance < 0 { Err(("S5", format!("{card} is overdrawn"))) } else { Ok(()) }
+    }
+
+    /// Whether the reservation has tickets, and nothing is left to refund.
+    fn is_fully_refunded(&self, id: &ReservationId) -> bool {
+        self.reservations.get(id).is_some_and(|held| {
+            let mut payments = held.payments.iter().filter_map(|id| self.payments.get(id));
+            held.now.status == "paid"
+                && payments.all(|paid| paid.now.refunded + paid.transferred == paid.amount)
+        })
+    }
+
+    /// The payments of which money was kept, although their reservation ended without tickets.
+    pub fn kept_for_nothing(&self) -> impl Iterator<Item = &PaymentId> {
+        let ended = self
+            .reservations
+            .values()
+            .filter(|held| held.paid_with.is_none() && held.now.status != "reserved");
+        ended.flat_map(|held| &held.payments).filter(|id| self.payments[*id].kept() != 0)
+    }
+
     fn take(&mut self, seats: &[u32], by: Option<ReservationId>) -> Result<(), (&'static str, String)> {
         for seat in seats {
             if let Some(holder) = self.taken.insert(*seat, by) {
@@ -236,7 +313,7 @@ impl ShowState {
     ) -> Result<(), (&'static str, String)> {
         let paid = self.paid(&payment)?;
         paid.now.refunded += amount;
-        if paid.now.refunded > paid.amount {
+        if paid.now.refunded + paid.transferred > paid.amount {
             return Err(("S5", format!("more of {payment} is refunded than was captured")));
         }
         paid.restate();
@@ -266,6 +343,10 @@ impl ShowState {
 }
 
 impl Paid {
+    fn kept(&self) -> i64 {
+        self.amount - self.now.refunded - self.owed - self.transferred
+    }
+
     fn restate(&mut self) {
         self.now.status = match self.now.refunded {
             0 => "completed",
