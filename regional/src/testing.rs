@@ -68,6 +68,8 @@ const RULES: &[(&str, &str, &str)] = &[
     ("manager", "gift_code", "*"),
     ("accountant", "report", "read"),
     ("accountant", "payout", "read"),
+    ("seller", "gift_code", "issue"),
+    ("seller", "payment", "cash"),
     ("customer", "reservation", "create"),
     ("partner", "reservation", "sell"),
     ("kiosk", "reservation", "sell"),

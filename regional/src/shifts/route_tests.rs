@@ -93,3 +93,21 @@ async fn with_a_real_provider_a_new_german_cinema_takes_no_cash() {
         assert_eq!(till.body["cash"], cash, "{zone}");
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn gift_cards_that_are_sold_for_cash_count_for_the_shift() {
+    let books = Books::open(Value::Null).await;
+    engine::testing::owned_by(&books.office.region.app.engine, books.cinema.book(), "eu", 1);
+    set_cash(&books, "shifts").await;
+    let (seller, path) = (books.office.sign_in("seller"), format!("/v1/cinemas/{}/gift-cards", books.cinema));
+    let card = |paid_with: &str| json!({ "amount": 2500, "paid_with": paid_with });
+    assert_eq!(seller.send("POST", &path, "cash", card("cash")).await.code(), "no-open-shift");
+    let shift = open(&books, &seller, 100).await;
+    // The second request repeats the first.
+    for paid_with in ["cash", "cash", "card", "free"] {
+        assert_eq!(seller.send("POST", &path, paid_with, card(paid_with)).await.status, 201);
+    }
+    assert_eq!(close(&seller, &shift, 2600).await.body["difference"]["amount"], 0);
+    let methods = books.rows(&books.report("methods", 0), "method gift_cards_sold total").await;
+    assert_eq!(methods, json!([["card", 2500, 0], ["cash", 2500, 0]]));
+}

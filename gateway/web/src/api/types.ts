@@ -29,5 +29,6 @@ export type Region = Schemas['Page_RegionItem']['items'][number];
 export type Cluster = Schemas['Cluster'];
 export type RegionHealth = Schemas['RegionHealth'];
 export type Ownership = Schemas['Ownership'];
+export type Shift = Schemas['Shift'];
 export type ShowTakings = Schemas['ShowTakings'];
 export type FieldError = Schemas['FieldError'];

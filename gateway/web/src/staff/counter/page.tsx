@@ -14,6 +14,7 @@ import { useLoad } from '../../ui/hooks.ts';
 import { idInAddress, setTitle } from '../../ui/mount.tsx';
 import { ProblemPage } from '../../ui/problem.tsx';
 import { clockTime, longDate } from '../../ui/time.ts';
+import { ShiftBar } from '../frame/shift.tsx';
 import { mountStaff } from '../frame/staff-page.tsx';
 import { Sale } from './sale.tsx';
 
@@ -46,6 +47,7 @@ function Counter() {
           {longDate(show.starts_at_local, currencyOf(show))},{' '}
           <strong>{clockTime(show.starts_at_local, currencyOf(show))}</strong> · {show.cinema_name}, {show.hall_name}
         </p>
+        <ShiftBar cinema={show.cinema_id} />
       </header>
       {isClosed && <p class="notice">{staff.problems['not-on-sale']}</p>}
       <Sale feed={feed} show={show} hall={hall} earlier={held} isClosed={isClosed} />

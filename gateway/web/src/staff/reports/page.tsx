@@ -14,6 +14,7 @@ import { dateAndTime } from '../../ui/time.ts';
 import { plainAmount } from '../frame/amounts.ts';
 import { addDays } from '../frame/days.ts';
 import { mountStaff } from '../frame/staff-page.tsx';
+import { Books } from './books.tsx';
 import { DayChart } from './day-chart.tsx';
 import { csv } from './csv.ts';
 import { type Sum, sumOf, sumsBy, sumsByDay } from './takings.ts';
@@ -74,6 +75,7 @@ function Takings({ cinema }: { cinema: Cinema }) {
       ) : (
         <Tables cinema={cinema} items={data.items} from={from} to={to} today={today} />
       )}
+      <Books cinema={cinema} from={from} to={to} />
     </>
   );
 }

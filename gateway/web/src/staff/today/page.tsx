@@ -13,6 +13,7 @@ import { DayChooser } from '../frame/day-chooser.tsx';
 import { localTime } from '../frame/days.ts';
 import { showsOn } from '../frame/lists.ts';
 import { Occupancy } from '../frame/occupancy.tsx';
+import { ShiftBar } from '../frame/shift.tsx';
 import { mountStaff } from '../frame/staff-page.tsx';
 import { useEvery } from '../frame/use-every.ts';
 
@@ -35,6 +36,7 @@ function Today({ cinema }: { cinema: Cinema }) {
         </h1>
         <DayChooser day={day} today={today} onChoose={choose} />
       </header>
+      <ShiftBar cinema={cinema.id} />
       {shows ? (
         <>
           <Summary shows={shows.filter(show => show.status === 'scheduled')} />

@@ -24,6 +24,8 @@ export const staff: typeof en = {
   bookingsOf: title => `Buchungen für ${title}`,
   print: 'Tickets drucken',
   problems: {
+    'no-open-shift': 'Öffnen Sie eine Schicht, bevor Sie Bargeld annehmen oder erstatten.',
+    'cash-not-accepted': 'Dieses Kino nimmt kein Bargeld an.',
     forbidden: 'Ihr Konto hat dafür keine Berechtigung.',
     'not-found': 'Das gibt es nicht, oder es gehört zu einer anderen Region.',
     'seats-unavailable': 'Einige dieser Plätze sind nicht mehr frei.',

@@ -25,6 +25,8 @@ export const staff = {
   bookingsOf: (title: string) => `Bookings for ${title}`,
   print: 'Print tickets',
   problems: {
+    'no-open-shift': 'Open a shift before you take or refund cash.',
+    'cash-not-accepted': 'This cinema does not accept cash.',
     forbidden: 'Your account may not do this.',
     'not-found': 'This does not exist, or it belongs to another region.',
     'seats-unavailable': 'Some of these seats are no longer free.',

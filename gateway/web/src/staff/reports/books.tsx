@@ -1,0 +1,170 @@
+// The reports for accountants with their files, and the cinema's setting for cash.
+
+import { useState } from 'preact/hooks';
+
+import { call, download } from '../../api/client.ts';
+import type { Cinema, Money, Shift } from '../../api/types.ts';
+import { saveFile } from '../../customer/reservation/save-file.ts';
+import { books as text } from '../../text/books.ts';
+import { locale } from '../../text/language.ts';
+import { Button } from '../../ui/button.tsx';
+import { useLoad, useSubmit } from '../../ui/hooks.ts';
+import { money } from '../../ui/money.ts';
+import { dateAndTime, shortDate } from '../../ui/time.ts';
+import { Note } from '../frame/note.tsx';
+import { CloseShift } from '../frame/shift.tsx';
+import { type Column, isOfCinema, reportAddress, type ReportName, REPORTS, type Selection } from './book-reports.ts';
+
+const MAX_ROWS = 200;
+
+type Row = Partial<Record<Column, string | number | boolean | Money | null>>;
+
+export function Books({ cinema, from, to }: { cinema: Cinema; from: string; to: string }) {
+  const [name, setName] = useState<ReportName | ''>('');
+  const [company, setCompany] = useState(false);
+  const selection = name && { name, cinema: cinema.id, from, to, company: company && isOfCinema(name) };
+  return (
+    <section class="takings">
+      <header class="section-head">
+        <h2>{text.title}</h2>
+        <select
+          aria-label={text.report}
+          value={name}
+          onChange={event => setName(event.currentTarget.value as ReportName | '')}
+        >
+          <option value="">{text.choose}</option>
+          {Object.entries(text.reports).map(([value, label]) => (
+            <option key={value} value={value}>
+              {label}
+            </option>
+          ))}
+        </select>
+      </header>
+      {name && isOfCinema(name) && (
+        <label class="check">
+          <input type="checkbox" checked={company} onChange={() => setCompany(!company)} />
+          {text.company}
+        </label>
+      )}
+      {selection && <Report key={reportAddress(selection, 'json')} selection={selection} />}
+      {name === 'shifts' && <CashSetting cinema={cinema.id} />}
+    </section>
+  );
+}
+
+function cell(column: Column, value: Row[Column]): string {
+  if (value === null || value === undefined) return '–';
+  if (typeof value === 'object') return money(value);
+  if (typeof value === 'number') return value.toLocaleString(locale);
+  const raw = String(value);
+  if (column.endsWith('_local')) return dateAndTime(raw);
+  if (column.endsWith('_date')) return shortDate(`${raw}T12:00:00Z`);
+  return ['kind', 'method', 'matched'].includes(column) ? ((text.values as Record<string, string>)[raw] ?? raw) : raw;
+}
+
+function Report({ selection }: { selection: Selection }) {
+  const {
+    data: rows,
+    problem,
+    reload,
+  } = useLoad(async () => {
+    const file = await download(reportAddress(selection, 'json'));
+    return (JSON.parse(await file.text()) as { items: Row[] }).items;
+  });
+  const [closing, setClosing] = useState<Shift>();
+  if (!rows) return problem ? <Note problem={problem} /> : <div class="loading" />;
+  if (!rows.length) return <p>{text.nothing}</p>;
+  const columns: Column[] = [
+    ...(selection.company ? ['cinema_name' as const] : []),
+    ...REPORTS[selection.name].columns,
+  ];
+  const shown = rows.slice(0, MAX_ROWS);
+  const isNumber = (value: Row[Column]) => typeof value === 'number' || value instanceof Object;
+  const classes = columns.map(column => (shown.some(row => isNumber(row[column])) ? 'number' : undefined));
+  return (
+    <>
+      <div class="table" tabIndex={0} role="region" aria-label={text.reports[selection.name]}>
+        <table>
+          <thead>
+            <tr>
+              {columns.map((column, i) => (
+                <th key={column} scope="col" class={classes[i]}>
+                  {text.columns[column]}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {shown.map((row, index) => (
+              <tr key={index}>
+                {columns.map((column, i) => (
+                  <td key={column} class={classes[i]}>
+                    {column === 'closed_at_local' && !row[column] ? (
+                      <Button onClick={() => setClosing(row as unknown as Shift)}>{text.closeShift}</Button>
+                    ) : (
+                      cell(column, row[column])
+                    )}
+                  </td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+      {rows.length > MAX_ROWS && <p>{text.shortened}</p>}
+      <div class="actions">
+        <Download selection={selection} format="csv" />
+        <Download selection={selection} format="csv_semicolon" />
+      </div>
+      {closing && <CloseShift shift={closing} onDone={reload} onClose={() => setClosing(undefined)} />}
+    </>
+  );
+}
+
+function Download({ selection, format }: { selection: Selection; format: 'csv' | 'csv_semicolon' }) {
+  const file = `${text.reports[selection.name]} ${selection.from} ${selection.to}.csv`;
+  const { busy, problem, run } = useSubmit(async () =>
+    saveFile(await download(reportAddress(selection, format)), file),
+  );
+  return (
+    <>
+      <Button busy={busy} onClick={run}>
+        {text[format]}
+      </Button>
+      <Note problem={problem} />
+    </>
+  );
+}
+
+function CashSetting({ cinema }: { cinema: string }) {
+  const path = { id: cinema };
+  const { data: till, update } = useLoad(() => call('get', '/v1/cinemas/{id}/till', { path }));
+  const [chosen, setChosen] = useState<keyof typeof text.cashModes>();
+  const { busy, problem, run } = useSubmit(async () => {
+    const changed = await call('put', '/v1/cinemas/{id}/till', { path, body: { cash: chosen! } });
+    update(() => changed);
+  });
+  if (!till) return null;
+  return (
+    <form class="actions" onSubmit={run}>
+      <label for="cash-mode">{text.cashMode}</label>
+      <select
+        id="cash-mode"
+        value={chosen ?? till.cash}
+        onChange={event => setChosen(event.currentTarget.value as typeof chosen)}
+      >
+        {Object.entries(text.cashModes).map(([value, label]) => (
+          <option key={value} value={value}>
+            {label}
+          </option>
+        ))}
+      </select>
+      {chosen && chosen !== till.cash && (
+        <Button type="submit" primary busy={busy}>
+          {text.save}
+        </Button>
+      )}
+      <Note problem={problem} />
+    </form>
+  );
+}
