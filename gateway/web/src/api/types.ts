@@ -22,6 +22,7 @@ export type Reservation = Schemas['ReservationView'];
 export type ReservedSeat = Schemas['ReservedSeat'];
 export type Ticket = Schemas['TicketBrief'];
 export type Payment = Schemas['PaymentView'];
+export type GiftCode = Schemas['GiftCodeView'];
 export type Quote = Schemas['QuoteView'];
 export type User = Schemas['User'];
 export type Session = Schemas['Page_Session']['items'][number];

@@ -31,6 +31,7 @@ const BUDGETS = {
   'operator-show': 60,
   staff: 80,
   'staff-counter': 80,
+  'staff-gift-codes': 80,
   'staff-door': 80,
   'staff-shows': 80,
   'staff-hall': 80,

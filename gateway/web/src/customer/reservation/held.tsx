@@ -8,6 +8,7 @@ import { Button } from '../../ui/button.tsx';
 import type { Deadline } from '../../ui/deadline.ts';
 import { useSubmit } from '../../ui/hooks.ts';
 import { ProblemNote } from '../../ui/problem.tsx';
+import { CodeButton } from './code-button.tsx';
 import { Countdown } from './countdown.tsx';
 import { Pay } from './pay.tsx';
 import { Seats } from './seats.tsx';
@@ -53,6 +54,7 @@ export function Held({ reservation, pending, isTest, hasFailed, deadline, reload
         </section>
       ) : (
         <>
+          {!pending && <CodeButton reservation={reservation} reload={reload} />}
           <Pay reservation={reservation} isTest={isTest} hasFailed={hasFailed} onPaid={reload} />
           <p class="actions">
             <a class="button" href={`/shows/${show_id}?change=${id}`}>

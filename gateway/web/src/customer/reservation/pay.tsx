@@ -19,7 +19,7 @@ interface Props {
   onPaid: () => Promise<void>;
 }
 
-export function Pay({ reservation: { id, total }, isTest, hasFailed, onPaid }: Props) {
+export function Pay({ reservation: { id, due }, isTest, hasFailed, onPaid }: Props) {
   const [token, setToken] = useState<TestCard>('tok_ok');
   const { busy, problem, run } = useSubmit(async () => {
     const means = isTest ? ({ method: 'card', token } as const) : ({ method: 'online', token: 'hosted_page' } as const);
@@ -49,7 +49,7 @@ export function Pay({ reservation: { id, total }, isTest, hasFailed, onPaid }: P
           ))}
         </fieldset>
       ) : (
-        total.amount > 0 && <p class="soft">{text.hostedPage}</p>
+        due.amount > 0 && <p class="soft">{text.hostedPage}</p>
       )}
       {hasFailed && !problem && !busy && (
         <p class="notice" role="status">
@@ -64,7 +64,7 @@ export function Pay({ reservation: { id, total }, isTest, hasFailed, onPaid }: P
         <ProblemNote problem={problem} />
       )}
       <Button type="submit" primary busy={busy}>
-        {text.pay(money(total))}
+        {text.pay(money(due))}
       </Button>
     </form>
   );

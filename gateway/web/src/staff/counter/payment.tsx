@@ -22,15 +22,15 @@ interface Props {
   onPaid: (reservation: Reservation, change: number) => void;
 }
 
-export function Payment({ reservation: { id, total }, onBack, onPaid }: Props) {
-  const { currency } = total;
+export function Payment({ reservation: { id, due }, onBack, onPaid }: Props) {
+  const { currency } = due;
   const [method, setMethod] = useState<'cash' | 'card'>('cash');
   const [token, setToken] = useState<TestCard>('tok_ok');
   // Real cards at the counter would need a terminal.
   const { data: takesCards = true } = useLoad(() => hasTestProvider(id), [id]);
   const [typed, setTyped] = useState('');
-  const received = typed.trim() ? parseAmount(typed, currency) : total.amount;
-  const change = (received ?? 0) - total.amount;
+  const received = typed.trim() ? parseAmount(typed, currency) : due.amount;
+  const change = (received ?? 0) - due.amount;
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => {
     if (method === 'cash') input.current?.focus();
@@ -67,7 +67,7 @@ export function Payment({ reservation: { id, total }, onBack, onPaid }: Props) {
   return (
     <form class="till panel" onSubmit={run}>
       <p class="due">
-        {text.toPay} <strong>{money(total)}</strong>
+        {text.toPay} <strong>{money(due)}</strong>
       </p>
       <fieldset class="methods">
         <legend class="hidden">{text.method}</legend>
@@ -88,14 +88,14 @@ export function Payment({ reservation: { id, total }, onBack, onPaid }: Props) {
             id="received"
             inputMode="decimal"
             autocomplete="off"
-            placeholder={plainAmount(total)}
+            placeholder={plainAmount(due)}
             value={typed}
             aria-invalid={received === undefined}
             aria-describedby="change"
             onInput={event => setTyped(event.currentTarget.value)}
           />
           <p class="notes">
-            {likelyAmounts(total.amount).map(amount => (
+            {likelyAmounts(due.amount).map(amount => (
               <Button key={amount} onClick={() => setTyped(plainAmount({ amount, currency }))}>
                 {money({ amount, currency })}
               </Button>
@@ -130,7 +130,7 @@ export function Payment({ reservation: { id, total }, onBack, onPaid }: Props) {
       <Note problem={problem} />
       <p class="actions">
         <Button type="submit" primary busy={busy}>
-          {method === 'cash' ? text.takeCash : booking.pay(money(total))}
+          {method === 'cash' ? text.takeCash : booking.pay(money(due))}
         </Button>
         <Button onClick={onBack}>{text.back}</Button>
       </p>

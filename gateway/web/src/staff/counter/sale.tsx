@@ -5,6 +5,7 @@ import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
 
 import { call } from '../../api/client.ts';
 import type { Reservation, Show } from '../../api/types.ts';
+import { CodeButton } from '../../customer/reservation/code-button.tsx';
 import { LostSeats } from '../../customer/show/lost-seats.tsx';
 import { Map } from '../../customer/show/map.tsx';
 import { type Chosen, usualCategory } from '../../customer/show/selection.ts';
@@ -123,7 +124,7 @@ export function Sale({ feed, show, hall, earlier, isClosed }: Props) {
     <div
       class={`choice ${step.name}`}
       onKeyDown={event => {
-        if (event.key !== 'Escape') return;
+        if (event.key !== 'Escape' || document.querySelector('dialog[open]')) return;
         if (step.name === 'payment') setStep({ name: 'seats' });
         else if (step.name === 'seats') void startOver.run();
       }}
@@ -169,6 +170,19 @@ export function Sale({ feed, show, hall, earlier, isClosed }: Props) {
             onPaid={(reservation, change) => {
               held.current = undefined;
               setStep({ name: 'done', reservation, change });
+            }}
+          />
+        )}
+        {step.name === 'payment' && (
+          <CodeButton
+            reservation={held.current!}
+            reload={async () => {
+              if (!held.current) return;
+              const reservation = await call('get', '/v1/reservations/{id}', { path: { id: held.current.id } });
+              if (held.current?.id !== reservation.id) return;
+              const isPaid = reservation.status === 'paid';
+              held.current = isPaid ? undefined : reservation;
+              setStep(step => (isPaid ? { name: 'done', reservation, change: 0 } : { ...step }));
             }}
           />
         )}

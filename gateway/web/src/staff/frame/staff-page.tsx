@@ -17,6 +17,7 @@ const PAGES = [
   ['/staff/door', text.pages.door],
   ['/staff/shows', text.pages.shows],
   ['/staff/bookings', text.pages.bookings],
+  ['/staff/gift-codes', text.pages.giftCodes],
   ['/staff/reports', text.pages.reports],
 ] as const;
 

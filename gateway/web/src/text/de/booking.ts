@@ -41,6 +41,7 @@ export const booking: typeof en = {
   changeRefused: 'Diese Plätze lassen sich hier nicht mehr ändern. Bitte wenden Sie sich an das Kino.',
   keepSeats: 'Meine Plätze behalten',
   changed: 'Sie haben neue Tickets. Die ersetzten gelten nicht mehr.',
+  useCode: 'Geschenkkarte oder Gutschein',
   giveBack: 'Plätze freigeben',
   actionTitle: 'Ihre Zahlung ist nicht abgeschlossen',
   action: 'Sie können sie fortsetzen oder unten neu bezahlen. Eine neue Zahlung bricht diese ab.',

@@ -42,6 +42,7 @@ export const booking = {
   changeRefused: 'These seats can no longer be changed here. Please ask the cinema.',
   keepSeats: 'Keep my seats',
   changed: 'You have new tickets. The replaced ones are no longer valid.',
+  useCode: 'Gift card or voucher',
   giveBack: 'Release the seats',
   actionTitle: 'Your payment is not finished',
   action: 'You can continue it, or start a new payment below. A new payment cancels this one.',

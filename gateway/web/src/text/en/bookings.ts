@@ -21,7 +21,7 @@ export const bookings = {
   changeOrPay: 'Change seats or pay',
   cancelSeats: 'Cancel seats',
   payments: 'Payments',
-  methods: { cash: 'Cash', card: 'Card', online: 'Online', exchange: 'Exchanged tickets' },
+  methods: { cash: 'Cash', card: 'Card', online: 'Online', gift_card: 'Gift card', exchange: 'Exchanged tickets' },
   disputes: { open: 'disputed', won: 'dispute won', lost: 'charged back' },
   paymentStates: {
     pending: 'Being processed',

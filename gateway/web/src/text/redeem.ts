@@ -1,0 +1,5 @@
+import { redeem as de } from './de/redeem.ts';
+import { redeem as en } from './en/redeem.ts';
+import { language } from './language.ts';
+
+export const redeem = { en, de }[language];
