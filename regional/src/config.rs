@@ -1,11 +1,13 @@
 //! The configuration of a regional process.
 
-use common::RegionName;
+use std::collections::{BTreeMap, HashSet};
+
 use common::config::{Config as Checked, Secret, check};
 use common::region::check_distinct_tags;
 use common::telemetry::LogFormat;
 use common::tls::Certificates;
 use common::webhook_signature::SigningSecret;
+use common::{CinemaId, RegionName};
 use serde::{Deserialize, Serialize};
 
 use crate::payments::stripe::StripeConfig;
@@ -73,6 +75,8 @@ pub struct Payments {
     pub webhook_secret: Secret,
     /// After this time the outcome of a call is unknown. The reconciler then queries the provider for it.
     pub timeout_ms: u64,
+    /// The cinemas of each further account at the test provider.
+    pub test_accounts: BTreeMap<String, Vec<CinemaId>>,
     pub stripe: StripeConfig,
 }
 
@@ -83,6 +87,7 @@ impl Default for Payments {
             api_key: Secret::default(),
             webhook_secret: Secret::default(),
             timeout_ms: 2_000,
+            test_accounts: BTreeMap::new(),
             stripe: StripeConfig::default(),
         }
     }

@@ -122,6 +122,7 @@ struct NewCharge {
     amount: i64,
     currency: String,
     token: String,
+    account: Option<String>,
     return_url: Option<String>,
 }
 
@@ -178,6 +179,9 @@ async fn create_charge(
     let new = body(charge)?;
     check(&new.id, new.amount, Some(&new.currency))?;
     let created = run_on_store(store.clone(), move |s| {
+        if let Some(account) = &new.account {
+            s.assign_account(&new.id, account)?;
+        }
         if BANK_TOKENS.contains(&&*new.token) {
             s.add_bank_step(&new.id, new.return_url)?;
         }

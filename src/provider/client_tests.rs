@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use common::config::Secret;
-use common::{Money, PaymentId, RefundId, RegionName, ShowId};
+use common::{CinemaId, Money, PaymentId, RefundId, RegionName, ShowId};
 use jiff::Timestamp;
-use regional::payments::{ChargeOptions, HttpProvider, Provider as _};
+use regional::payments::{ChargeOptions, HttpProvider, Provider as _, Sale, Target};
 use show::refund_steps::Refunded;
 use show::steps::{Charge, ChargeStatus, ProviderError};
 
@@ -93,4 +93,29 @@ async fn refunds_can_be_late_refused_and_returned() {
     let unknown = client.refund(refund, payment.into(), euros(1)).await;
     assert!(matches!(unknown, Err(ProviderError::Refused(_))), "{unknown:?}");
     provider.stop.cancel();
+}
+
+#[tokio::test]
+async fn each_company_gets_the_payout_of_its_own_cinemas() {
+    let provider = Provider::start(Vec::new()).await;
+    let home: RegionName = "eu".parse().unwrap();
+    let (listed, other) = (CinemaId::new(&home), CinemaId::new(&home));
+    let client = client(&provider, KEY).with_accounts([("north".to_owned(), vec![listed])].into());
+    for (cinema, amount) in [(listed, euros(10)), (other, euros(20))] {
+        let (id, refund) = ids();
+        let sale = Sale { payment: id, amount, cinema, title: String::new() };
+        let reference = client.prepare(&sale, card("tok_ok")).await.unwrap();
+        assert_eq!(reference.is_some(), cinema == listed);
+        let payment = Target { id, reference: reference.as_deref() };
+        client.charge(payment, amount, card("tok_ok")).await.unwrap();
+        assert_eq!(client.refund(refund, payment, euros(1)).await.unwrap(), Refunded::Done);
+    }
+    let pay_out = reqwest::Client::new().post(format!("{}/v1/payouts", provider.url)).bearer_auth(KEY);
+    pay_out.send().await.unwrap().error_for_status().unwrap();
+    let payouts = client.payouts(Timestamp::MIN..Timestamp::MAX).await.unwrap();
+    let mut payouts: Vec<_> =
+        payouts.iter().map(|payout| (payout.account.as_str(), payout.amount.amount)).collect();
+    payouts.sort_unstable();
+    // The provider keeps 2% of each charge.
+    assert_eq!(payouts, [("north", 880), ("test", 1860)]);
 }

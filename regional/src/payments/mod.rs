@@ -38,5 +38,6 @@ pub fn provider(config: &crate::config::Payments) -> anyhow::Result<Box<dyn Prov
         return Ok(Box::new(stripe::Stripe::new(&config.stripe)?));
     }
     let timeout = std::time::Duration::from_millis(config.timeout_ms);
-    Ok(Box::new(HttpProvider::new(&config.provider_url, config.api_key.clone(), timeout)?))
+    let provider = HttpProvider::new(&config.provider_url, config.api_key.clone(), timeout)?;
+    Ok(Box::new(provider.with_accounts(config.test_accounts.clone())))
 }

@@ -1,6 +1,7 @@
 //! The interface to the payment provider, and the client of the built-in test provider. [`super::stripe`] is the other
 //! implementation of [`Provider`].
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::time::Duration;
 
@@ -162,7 +163,11 @@ pub struct HttpProvider {
     client: reqwest::Client,
     url: String,
     api_key: Secret,
+    accounts: BTreeMap<String, Vec<CinemaId>>,
 }
+
+/// A reference at the test provider is this and the account's name. Payments of [`TEST_ACCOUNT`] need none.
+const REFERENCE_PREFIX: &str = "test:";
 
 #[derive(Serialize)]
 struct NewCharge<'a> {
@@ -170,6 +175,8 @@ struct NewCharge<'a> {
     amount: i64,
     currency: Currency,
     token: &'a str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    account: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     return_url: Option<&'a str>,
 }
@@ -233,7 +240,12 @@ pub(super) fn error_of(status: StatusCode, headers: &HeaderMap) -> Option<Provid
 impl HttpProvider {
     pub fn new(url: &str, api_key: Secret, timeout: Duration) -> anyhow::Result<Self> {
         let client = reqwest::Client::builder().timeout(timeout).connect_timeout(timeout).build()?;
-        Ok(Self { client, url: url.trim_end_matches('/').to_owned(), api_key })
+        Ok(Self { client, url: url.trim_end_matches('/').to_owned(), api_key, accounts: BTreeMap::new() })
+    }
+
+    /// Sets the cinemas of each account. All others use [`TEST_ACCOUNT`].
+    pub fn with_accounts(self, accounts: BTreeMap<String, Vec<CinemaId>>) -> Self {
+        Self { accounts, ..self }
     }
 
     /// Sends a request, and reads the response. `None` for 404.
@@ -253,7 +265,7 @@ impl HttpProvider {
 
 /// The id of a payment at the test provider. A region that lacks the settings of Stripe must not settle its payments.
 fn own_id(payment: Target<'_>) -> Result<PaymentId, ProviderError> {
-    match payment.reference {
+    match payment.reference.filter(|reference| !reference.starts_with(REFERENCE_PREFIX)) {
         None => Ok(payment.id),
         Some(_) => Err(ProviderError::Denied("the payment belongs to another provider".into())),
     }
@@ -265,6 +277,16 @@ fn missing(what: &str) -> ProviderError {
 
 #[tonic::async_trait]
 impl Provider for HttpProvider {
+    fn account_of(&self, cinema: CinemaId) -> Option<&str> {
+        let listed = self.accounts.iter().find(|(_, cinemas)| cinemas.contains(&cinema));
+        Some(listed.map_or(TEST_ACCOUNT, |(name, _)| name.as_str()))
+    }
+
+    async fn prepare(&self, sale: &Sale, _: ChargeOptions<'_>) -> Result<Option<String>, ProviderError> {
+        let account = self.account_of(sale.cinema).filter(|name| *name != TEST_ACCOUNT);
+        Ok(account.map(|name| format!("{REFERENCE_PREFIX}{name}")))
+    }
+
     async fn charge(
         &self,
         payment: Target<'_>,
@@ -277,6 +299,7 @@ impl Provider for HttpProvider {
             amount: amount.amount,
             currency: amount.currency,
             token,
+            account: payment.reference.and_then(|reference| reference.strip_prefix(REFERENCE_PREFIX)),
             return_url,
         };
         let request = self.client.post(format!("{}/v1/charges", self.url)).json(&body);

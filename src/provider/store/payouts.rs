@@ -1,4 +1,4 @@
-//! Payouts. The provider makes them on request, one for each currency, with everything that no earlier one contains.
+//! Payouts. The provider makes them on request, one for each account and currency, with everything that no earlier one contains.
 
 use std::collections::BTreeMap;
 
@@ -15,6 +15,12 @@ const CONTENTS: TableDefinition<&str, &[u8]> = TableDefinition::new("payout_cont
 /// The ids of the transactions in all payouts.
 const PAID_OUT: TableDefinition<&str, ()> = TableDefinition::new("paid_out");
 
+/// Charge id → its account, unless that is [`TEST_ACCOUNT`].
+const ACCOUNTS: TableDefinition<&str, &[u8]> = TableDefinition::new("accounts");
+
+/// By account and currency.
+type Balance = BTreeMap<(String, Currency), Vec<BalanceTransaction>>;
+
 /// The fee of a charge, rounded down. A refund does not return it.
 const FEE_PERCENT: i64 = 2;
 
@@ -25,14 +31,16 @@ pub fn create_tables(tx: &WriteTransaction) -> anyhow::Result<()> {
 }
 
 /// Returns the transactions that no payout contains, and marks them as paid out.
-fn take_balance(tx: &WriteTransaction) -> anyhow::Result<BTreeMap<Currency, Vec<BalanceTransaction>>> {
+fn take_balance(tx: &WriteTransaction) -> anyhow::Result<Balance> {
     let (charges, refunds) = (tx.open_table(CHARGES)?, tx.open_table(REFUNDS)?);
     let mut paid_out = tx.open_table(PAID_OUT)?;
-    let mut balance: BTreeMap<Currency, Vec<BalanceTransaction>> = BTreeMap::new();
+    let accounts = tx.open_table(ACCOUNTS)?;
+    let mut balance = Balance::new();
     let mut add = |id: String, kind: TransactionKind, charge: &Charge, amount: i64| -> anyhow::Result<()> {
         if paid_out.insert(id.as_str(), ())?.is_none() {
             let currency: Currency = charge.currency.parse()?;
-            balance.entry(currency).or_default().push(BalanceTransaction {
+            let account = read::<String>(&accounts, &charge.id)?.unwrap_or_else(|| TEST_ACCOUNT.into());
+            balance.entry((account, currency)).or_default().push(BalanceTransaction {
                 id,
                 kind,
                 payment: Some(charge.id.clone()),
@@ -61,13 +69,19 @@ fn take_balance(tx: &WriteTransaction) -> anyhow::Result<BTreeMap<Currency, Vec<
 }
 
 impl Store {
+    pub fn assign_account(&self, charge: &str, account: &str) -> anyhow::Result<()> {
+        let tx = self.begin_write()?;
+        write(&mut tx.open_table(ACCOUNTS)?, charge, &account)?;
+        Ok(tx.commit()?)
+    }
+
     pub fn pay_out(&self) -> anyhow::Result<Vec<Payout>> {
         let tx = self.begin_write()?;
         let mut made = Vec::new();
-        for (currency, transactions) in take_balance(&tx)? {
+        for ((account, currency), transactions) in take_balance(&tx)? {
             let payout = Payout {
                 id: format!("po_{:016x}", rand::random::<u64>()),
-                account: TEST_ACCOUNT.into(),
+                account,
                 arrived_at: Timestamp::now(),
                 amount: Money::new(transactions.iter().map(|line| line.amount - line.fee).sum(), currency),
                 has_transactions: true,

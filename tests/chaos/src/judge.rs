@@ -84,7 +84,9 @@ fn operations(attempts: &[Attempt], journals: &[Journal]) -> (Vec<Operation>, Ve
             }
             let events = entry.groups.iter().flat_map(|group| &group.events);
             outcomes.extend(events.filter_map(|event| match event {
-                Event::PaymentCompleted { payment, .. } => Some((show, payment.to_string())),
+                Event::PaymentCompleted { payment, .. } | Event::PartPaid { payment } => {
+                    Some((show, payment.to_string()))
+                }
                 _ => None,
             }));
         }

@@ -202,8 +202,11 @@ impl Load {
         let key = format!("chaos-{no}");
         let (kind, show, customer, path, body) = match (kind, &reservation) {
             (Kind::Pay, Some(held)) => {
-                let token = bank::token(&mut rng);
-                let body = json!({"method": "card", "token": token});
+                let body = if rng.random_range(0..10) == 0 {
+                    json!({"method": "gift_card", "token": self.stage.gift_cards[&held.show]})
+                } else {
+                    json!({"method": "card", "token": bank::token(&mut rng)})
+                };
                 (kind, held.show, held.customer, format!("/v1/reservations/{}/payments", held.id), body)
             }
             (Kind::Cancel, Some(held)) => {

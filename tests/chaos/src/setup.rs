@@ -76,6 +76,8 @@ pub struct Setup {
     pub gateways: Vec<String>,
     /// The first one is the popular show.
     pub shows: Vec<ShowId>,
+    /// For each show, the code of its cinema's gift card.
+    pub gift_cards: BTreeMap<ShowId, String>,
     pub customers: Vec<Customer>,
     pub operator: Operator,
     /// The URL of the payment provider.
@@ -88,9 +90,18 @@ impl Setup {
         let account = run.account("admin").context("run.json names no admin")?;
         let admin = Api::new(&gateways[0])?.signed_in(&account.username, &account.password).await?;
         let movie = film(&admin).await?;
-        let mut shows = Vec::new();
+        let (mut shows, mut gift_cards) = (Vec::new(), BTreeMap::new());
         for (place, gateway) in gateways.iter().enumerate() {
-            shows.extend(region_shows(&admin.at(gateway), place, &movie).await?);
+            let api = admin.at(gateway);
+            let cinema = cinema(&api, place, &movie).await?;
+            if place > 0 {
+                add_terms(&api, &cinema, place == 1).await?;
+            }
+            let code = gift_card(&api, &cinema).await?;
+            for show in region_shows(&api, place, &cinema, &movie).await? {
+                shows.push(show);
+                gift_cards.insert(show, code.clone());
+            }
         }
         ensure!(shows.len() == SHOWS, "{} shows were made", shows.len());
         let apis: Vec<Api> = gateways.iter().map(|gateway| Api::new(gateway)).collect::<Result<_, _>>()?;
@@ -103,7 +114,7 @@ impl Setup {
             gateways: gateways.clone(),
             token: Arc::new(Mutex::new(token)),
         };
-        Ok(Self { gateways, shows, customers, operator, provider: run.provider.url.clone() })
+        Ok(Self { gateways, shows, gift_cards, customers, operator, provider: run.provider.url.clone() })
     }
 
     /// The names of the regions that own the shows now, as the region `place` reports them.
@@ -145,8 +156,26 @@ pub async fn cinema(api: &Api, place: usize, movie: &str) -> anyhow::Result<Stri
     id(&api.post("/v1/cinemas", &cinema).await?)
 }
 
-async fn region_shows(api: &Api, place: usize, movie: &str) -> anyhow::Result<Vec<ShowId>> {
-    let cinema = cinema(api, place, movie).await?;
+/// Adds tax and a fee that cancellations do not refund.
+async fn add_terms(api: &Api, cinema: &str, prices_exclude_tax: bool) -> anyhow::Result<()> {
+    let fee = json!({
+        "code": "booking", "label": "Booking fee", "amount": {"amount": 55, "currency": "EUR"}, "per": "ticket",
+        "channels": ["online"], "refundable": false, "tax_ppm": 190_000,
+    });
+    let terms = json!({"prices_exclude_tax": prices_exclude_tax, "ticket_tax_ppm": 88_750, "fees": [fee]});
+    let card = json!({"currency": "EUR", "rules": [], "terms": terms});
+    api.put(&format!("/v1/cinemas/{cinema}/price-card"), &card).await?;
+    Ok(())
+}
+
+/// Returns the code of a new card. Its balance lasts for hours, because the codes of empty cards are throttled.
+async fn gift_card(api: &Api, cinema: &str) -> anyhow::Result<String> {
+    let card = json!({"amount": 100_000_000, "paid_with": "invoice"});
+    let card = api.post(&format!("/v1/cinemas/{cinema}/gift-cards"), &card).await?;
+    card["code"].as_str().map(str::to_owned).context("a gift card without a code")
+}
+
+async fn region_shows(api: &Api, place: usize, cinema: &str, movie: &str) -> anyhow::Result<Vec<ShowId>> {
     let mut shows = Vec::new();
     for hall in 0..2 {
         // The first region's first hall is larger and has only the popular show.
