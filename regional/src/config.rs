@@ -136,6 +136,10 @@ impl Checked for Config {
             self.payments.stripe.problems(p);
         } else {
             check::url(p, "payments.provider_url", &self.payments.provider_url);
+            let mut cinemas = HashSet::new();
+            if !self.payments.test_accounts.values().flatten().all(|cinema| cinemas.insert(*cinema)) {
+                p.push("`payments.test_accounts`: a cinema is listed twice".into());
+            }
             check::required(p, "payments.api_key", self.payments.api_key.reveal());
             if let Err(why) = SigningSecret::parse(self.payments.webhook_secret.reveal()) {
                 p.push(format!("`payments.webhook_secret` {why}"));

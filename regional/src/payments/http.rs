@@ -124,7 +124,7 @@ async fn pay(
     }
     let (handle, reservation) = load_authorized(&app, &authorized, id).await?;
     if matches!(body.method, Method::Card | Method::Online)
-        && reservation.total_minor() > 0
+        && handle.read(|show| show.due_minor(&reservation)) > 0
         && app.provider.account_of(handle.read(|show| show.plan.facts.cinema)).is_none()
     {
         let detail = "this region has no account at the payment provider for the cinema";
