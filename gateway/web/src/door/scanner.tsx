@@ -123,7 +123,7 @@ export function Scanner({ showId, shows }: { showId: string; shows: Show[] }) {
         </Button>
       </div>
       {camera.problem && <p class="notice bad">{text.noCamera}</p>}
-      <VerdictPanel key={verdict?.number} verdict={verdict?.verdict} shows={shows} />
+      <VerdictPanel key={verdict?.number} verdict={verdict?.verdict} terms={known?.show.terms} shows={shows} />
       {scanned && (
         <div class="actions">
           <Inside key={verdict?.number} list={known} ticket={scanned} onDone={afterChange} />

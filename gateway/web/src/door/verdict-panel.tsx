@@ -1,17 +1,24 @@
 import type { Show } from '../api/types.ts';
 import { door as text } from '../text/door.ts';
-import { ui } from '../text/ui.ts';
+import { categoryName, categoryOf } from '../ui/category.ts';
 import { clockTime, instant } from '../ui/time.ts';
 import type { Verdict } from './verdict.ts';
 
 /** On a phone, the camera's picture pushes the verdict off the screen. */
 const reveal = (element: HTMLElement | null) => element?.scrollIntoView({ block: 'nearest' });
 
+interface Props {
+  verdict: Verdict | undefined;
+  terms: Show['terms'];
+  shows: Show[];
+}
+
 /** The last decision, large enough to be read from a distance. */
-export function VerdictPanel({ verdict, shows }: { verdict: Verdict | undefined; shows: Show[] }) {
+export function VerdictPanel({ verdict, terms, shows }: Props) {
   if (!verdict) return <p class="verdict none">{text.ready}</p>;
   const { admitted, reason, seat, category, at, alone } = verdict;
   const other = shows.find(({ id }) => id === verdict.show);
+  const proof = categoryOf(category, terms)?.proof;
   return (
     <div class={`verdict ${admitted ? 'good' : 'stop'}`} role="alert" ref={reveal}>
       <svg viewBox="0 0 24 24" aria-hidden="true">
@@ -21,7 +28,12 @@ export function VerdictPanel({ verdict, shows }: { verdict: Verdict | undefined;
         <p class="word">{admitted ? text.admitted : text.reasons[reason!]}</p>
         {seat && (
           <p>
-            {text.seat(seat)} {category && `· ${ui.categories[category] ?? category}`}
+            {text.seat(seat)} {category && `· ${categoryName(category, terms)}`}
+          </p>
+        )}
+        {admitted && proof && (
+          <p>
+            <strong>{text.checkProof(proof)}</strong>
           </p>
         )}
         {at && !admitted && <p>{text.admittedAt(instant(at))}</p>}

@@ -1,6 +1,7 @@
 import type { Show } from '../../api/types.ts';
 import { browse } from '../../text/browse.ts';
 import { currencyOf } from '../../ui/country.ts';
+import { hallAndFormat } from '../../ui/hall.ts';
 import { clockTime } from '../../ui/time.ts';
 import { roomOf } from './schedule.ts';
 
@@ -13,7 +14,7 @@ export const ShowTimes = ({ shows }: { shows: Show[] }) => (
         <li key={show.id}>
           <a class={`time ${room}`} href={`/shows/${show.id}`}>
             <strong>{clockTime(show.starts_at_local, currencyOf(show))}</strong>
-            <span>{room === 'plenty' ? show.hall_name : browse.room[room]}</span>
+            <span>{room === 'plenty' ? hallAndFormat(show) : browse.room[room]}</span>
           </a>
         </li>
       );

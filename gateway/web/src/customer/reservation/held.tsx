@@ -10,6 +10,7 @@ import { useSubmit } from '../../ui/hooks.ts';
 import { ProblemNote } from '../../ui/problem.tsx';
 import { CodeButton } from './code-button.tsx';
 import { Countdown } from './countdown.tsx';
+import { Order } from './order.tsx';
 import { Pay } from './pay.tsx';
 import { Seats } from './seats.tsx';
 import { usePending } from './use-pending.ts';
@@ -38,6 +39,7 @@ export function Held({ reservation, pending, isTest, hasFailed, deadline, reload
       {!pending && <Countdown deadline={deadline} onEnd={reload} />}
       {isOther && <p class="notice">{text.otherSeats(suggested, names)}</p>}
       <Seats reservation={reservation} />
+      <Order reservation={reservation} onChange={pending ? undefined : reload} />
       {action && (
         <section class="notice pending" role="status">
           <h2>{text.actionTitle}</h2>

@@ -17,6 +17,7 @@ import { FirstPassword } from '../account/first-password.tsx';
 import { ExchangeNote } from './exchange.tsx';
 import { Held } from './held.tsx';
 import { LostLinks } from './lost-links.tsx';
+import { Order } from './order.tsx';
 import { Over } from './over.tsx';
 import { type Codes, loadCodes, loadReservation, savedTickets, saveTickets } from './saved.ts';
 import { useSaved } from './use-saved.ts';
@@ -104,6 +105,7 @@ function ReservationPage() {
       ) : (
         <Over reservation={reservation} />
       )}
+      {status !== 'reserved' && <Order reservation={reservation} />}
       {data && status === 'paid' && cameAsGuest && (
         <details class="offer">
           <summary>{guestText.offer}</summary>

@@ -1,10 +1,11 @@
 import type { Reservation } from '../../api/types.ts';
+import { orderedCategory } from '../../order/lines.ts';
 import { booking as text } from '../../text/booking.ts';
 import { ui } from '../../text/ui.ts';
 import { money } from '../../ui/money.ts';
 
-/** What was booked, with prices. */
-export const Seats = ({ reservation: { seats, total } }: { reservation: Reservation }) => (
+/** What was booked, with prices. If the reservation has a breakdown, that states the total. */
+export const Seats = ({ reservation: { seats, total, breakdown } }: { reservation: Reservation }) => (
   <table class="seats">
     <caption class="hidden">{text.seats}</caption>
     <tbody>
@@ -12,20 +13,22 @@ export const Seats = ({ reservation: { seats, total } }: { reservation: Reservat
         <tr key={seat}>
           <th scope="row">{seat}</th>
           <td>
-            {ui.categories[category] ?? category}
+            {orderedCategory(category, breakdown)}
             {type !== 'standard' && `, ${ui.seatTypes[type]}`}
           </td>
           <td>{money(price)}</td>
         </tr>
       ))}
     </tbody>
-    <tfoot>
-      <tr>
-        <th scope="row" colSpan={2}>
-          {text.total}
-        </th>
-        <td>{money(total)}</td>
-      </tr>
-    </tfoot>
+    {!breakdown && (
+      <tfoot>
+        <tr>
+          <th scope="row" colSpan={2}>
+            {text.total}
+          </th>
+          <td>{money(total)}</td>
+        </tr>
+      </tfoot>
+    )}
   </table>
 );

@@ -4,6 +4,7 @@ import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
 
 import { visitor } from '../../api/session.ts';
 import type { Reservation, Show } from '../../api/types.ts';
+import type { Pricing } from '../../order/pricing.ts';
 import type { Feed } from '../../seat-map/feed.ts';
 import type { SeatMap } from '../../seat-map/index.ts';
 import type { Hall, Seat, Status } from '../../seat-map/seats.ts';
@@ -24,12 +25,13 @@ import { type Lost, LostSeats } from './lost-seats.tsx';
 interface Props {
   feed: Feed;
   show: Show;
+  pricing: Pricing | undefined;
   hall: Hall;
   change: Reservation | undefined;
   closed: boolean;
 }
 
-export function Choice({ feed, show, hall, change, closed }: Props) {
+export function Choice({ feed, show, pricing, hall, change, closed }: Props) {
   const [selection, setSelection] = useState<Selection>(() =>
     change
       ? { seats: change.seats.flatMap(({ seat, category }) => ({ seat: hall.byName.get(seat)!, category })) }
@@ -166,6 +168,7 @@ export function Choice({ feed, show, hall, change, closed }: Props) {
         <LostSeats lost={lost} onTake={seat => pick(seat)} onClose={() => setLost([])} />
         <ProblemNote problem={problem} />
         <Order
+          pricing={pricing}
           show={show}
           seats={selection.seats}
           busy={busy}

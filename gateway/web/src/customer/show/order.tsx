@@ -1,13 +1,17 @@
 import type { Show } from '../../api/types.ts';
+import type { Pricing } from '../../order/pricing.ts';
 import type { Seat } from '../../seat-map/seats.ts';
 import { show as text } from '../../text/show.ts';
 import { ui } from '../../text/ui.ts';
 import { Button } from '../../ui/button.tsx';
+import { categoryName } from '../../ui/category.ts';
 import { money, sum } from '../../ui/money.ts';
 import { categoriesOf, type Chosen, priceOf } from './selection.ts';
 
 interface Props {
   show: Show;
+  /** Absent if the show has no terms. */
+  pricing: Pricing | undefined;
   seats: Chosen[];
   busy: boolean;
   /** True when the seats of an existing reservation are changed. */
@@ -18,9 +22,10 @@ interface Props {
 }
 
 /** The selected seats with their categories and prices, and the button that reserves them. */
-export function Order({ show, seats, busy, changing, onCategory, onRemove, onReserve }: Props) {
+export function Order({ show, pricing, seats, busy, changing, onCategory, onRemove, onReserve }: Props) {
   const categories = categoriesOf(show);
-  const total = sum(seats.flatMap(({ seat, category }) => priceOf(show, seat, category) ?? []));
+  const total =
+    pricing?.total(seats) ?? sum(seats.flatMap(({ seat, category }) => priceOf(show, seat, category) ?? []));
   return (
     <section class="order" aria-labelledby="order">
       <h2 id="order" class="hidden">
@@ -42,7 +47,7 @@ export function Order({ show, seats, busy, changing, onCategory, onRemove, onRes
               >
                 {categories.map(name => (
                   <option key={name} value={name}>
-                    {ui.categories[name] ?? name}
+                    {categoryName(name, show.terms)}
                   </option>
                 ))}
               </select>
@@ -54,6 +59,11 @@ export function Order({ show, seats, busy, changing, onCategory, onRemove, onRes
           );
         })}
       </ul>
+      {pricing?.notes(seats).map(note => (
+        <p key={note} class="hint">
+          {note}
+        </p>
+      ))}
       {seats.length > 0 && (
         <div class="pay">
           {total && (

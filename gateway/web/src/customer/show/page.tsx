@@ -2,12 +2,13 @@ import { useMemo } from 'preact/hooks';
 
 import { call, read } from '../../api/client.ts';
 import { now } from '../../api/clock.ts';
-import type { Reservation, SeatLayout, Show } from '../../api/types.ts';
+import type { SeatLayout, Show } from '../../api/types.ts';
 import { followSeats } from '../../seat-map/feed.ts';
 import { createHall } from '../../seat-map/seats.ts';
 import { show as text } from '../../text/show.ts';
 import { currencyOf } from '../../ui/country.ts';
 import { FilmPicture } from '../../ui/film-picture.tsx';
+import { hallAndFormat } from '../../ui/hall.ts';
 import { useLoad } from '../../ui/hooks.ts';
 import { idInAddress, mount, setTitle } from '../../ui/mount.tsx';
 import { ProblemPage } from '../../ui/problem.tsx';
@@ -24,10 +25,17 @@ addEventListener('pageshow', event => {
   if (event.persisted) location.reload();
 });
 
-async function load(): Promise<{ show: Show; layout: SeatLayout; change: Reservation | undefined }> {
+/** The show with the prices that customers pay. The code for terms is loaded during the request for the layout. */
+async function loadShow() {
+  const show = await read('/v1/shows/{id}', { path: { id } });
+  const pricing = show.terms ? (await import('../../order/pricing.ts')).pricingOf(show, 'online') : undefined;
+  return [{ ...show, prices: (pricing ?? show).prices }, pricing] as const;
+}
+
+async function load() {
   const path = { id };
-  const [show, layout, change] = await Promise.all([
-    read('/v1/shows/{id}', { path }),
+  const [[show, pricing], layout, change] = await Promise.all([
+    loadShow(),
     read('/v1/shows/{id}/seats', { path, query: { format: 'layout' } }) as Promise<SeatLayout>,
     changed ? call('get', '/v1/reservations/{id}', { path: { id: changed } }) : undefined,
   ]);
@@ -35,7 +43,7 @@ async function load(): Promise<{ show: Show; layout: SeatLayout; change: Reserva
   if (whyClosed(show)) await read('/v1/shows/{id}', { path });
   setPageCurrency(currencyOf(show));
   setTitle(`${show.title}, ${dateAndTime(show.starts_at_local)}`);
-  return { show, layout, change };
+  return { show, pricing, layout, change };
 }
 
 function ShowPage() {
@@ -60,12 +68,12 @@ function ShowPage() {
             {longDate(show.starts_at_local)}, <strong>{clockTime(show.starts_at_local)}</strong>
           </time>
           {' · '}
-          <a href={`/cinemas/${show.cinema_id}`}>{show.cinema_name}</a>, {show.hall_name}
+          <a href={`/cinemas/${show.cinema_id}`}>{show.cinema_name}</a>, {hallAndFormat(show)}
         </p>
       </header>
       {closed && <p class="notice">{closed}</p>}
       {!change && <StillHeld showId={show.id} />}
-      <Choice feed={feed} show={show} hall={hall} change={change} closed={!!closed} />
+      <Choice feed={feed} show={show} pricing={data.pricing} hall={hall} change={change} closed={!!closed} />
     </article>
   );
 }

@@ -3,6 +3,9 @@ import { useState } from 'preact/hooks';
 import { call } from '../../api/client.ts';
 import type { Payment, Reservation } from '../../api/types.ts';
 import { ExchangeNote, useExchange } from '../../customer/reservation/exchange.tsx';
+import { Breakdown } from '../../order/breakdown.tsx';
+import { orderedCategory } from '../../order/lines.ts';
+import { ReceiptsLink } from '../../order/receipts-link.tsx';
 import { booking as bookingText } from '../../text/booking.ts';
 import { bookings as text } from '../../text/bookings.ts';
 import { corrections } from '../../text/corrections.ts';
@@ -11,6 +14,7 @@ import { Button } from '../../ui/button.tsx';
 import { useLoad, useSubmit } from '../../ui/hooks.ts';
 import { money } from '../../ui/money.ts';
 import { dateAndTime, instant } from '../../ui/time.ts';
+import { HandOut } from '../frame/hand-out.tsx';
 import { Note } from '../frame/note.tsx';
 import { PrintButton } from '../frame/print.tsx';
 import { CancelSeats } from './cancel-seats.tsx';
@@ -80,7 +84,7 @@ export function Booking({ reservation, onChange }: Props) {
                 <tr key={seat}>
                   <th scope="row">{seat}</th>
                   <td>
-                    {ui.categories[category] ?? category}
+                    {orderedCategory(category, reservation.breakdown)}
                     {type !== 'standard' && `, ${ui.seatTypes[type]}`}
                   </td>
                   <td>{ticket ? bookingText.ticketStatus[ticket.status] : '–'}</td>
@@ -99,8 +103,11 @@ export function Booking({ reservation, onChange }: Props) {
           </tbody>
         </table>
       </div>
+      {reservation.breakdown && <Breakdown breakdown={reservation.breakdown} total={reservation.total} />}
+      <HandOut reservation={reservation} />
       <p class="actions">
         {tickets.some(ticket => ticket.status === 'valid') && <PrintButton reservation={reservation} primary />}
+        <ReceiptsLink reservation={reservation} />
         {status === 'reserved' && (
           <>
             <a class="button primary" href={`/staff/counter/${show_id}?reservation=${id}`}>

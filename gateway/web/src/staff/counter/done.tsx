@@ -1,10 +1,12 @@
 import { useRef } from 'preact/hooks';
 
 import type { Reservation } from '../../api/types.ts';
+import { ReceiptsLink } from '../../order/receipts-link.tsx';
 import { booking } from '../../text/booking.ts';
 import { counter as text } from '../../text/counter.ts';
 import { Button } from '../../ui/button.tsx';
 import { money } from '../../ui/money.ts';
+import { HandOut } from '../frame/hand-out.tsx';
 import { PrintButton } from '../frame/print.tsx';
 
 interface Props {
@@ -34,7 +36,9 @@ export function Done({ reservation, change, onNext }: Props) {
         <Button ref={next} onClick={onNext}>
           {text.next}
         </Button>
+        <ReceiptsLink reservation={reservation} />
       </p>
+      <HandOut reservation={reservation} />
     </section>
   );
 }

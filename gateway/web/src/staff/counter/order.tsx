@@ -1,14 +1,17 @@
 import type { Show } from '../../api/types.ts';
 import { categoriesOf, type Chosen, priceOf } from '../../customer/show/selection.ts';
+import type { Pricing } from '../../order/pricing.ts';
 import { counter as text } from '../../text/counter.ts';
 import { show as showText } from '../../text/show.ts';
 import { ui } from '../../text/ui.ts';
 import { Button } from '../../ui/button.tsx';
+import { categoryName } from '../../ui/category.ts';
 import { Field } from '../../ui/field.tsx';
-import { money, sum } from '../../ui/money.ts';
+import { money } from '../../ui/money.ts';
 
 interface Props {
   show: Show;
+  pricing: Pricing;
   seats: Chosen[];
   email: string;
   /** Absent if the seats are held already, because the address cannot be changed then. */
@@ -20,9 +23,8 @@ interface Props {
 }
 
 /** The chosen seats, and the way to the payment. */
-export function Order({ show, seats, email, onEmail, busy, onChoose, onContinue, onClear }: Props) {
+export function Order({ show, pricing, seats, email, onEmail, busy, onChoose, onContinue, onClear }: Props) {
   if (!seats.length) return <p class="soft">{text.nothingChosen}</p>;
-  const total = sum(seats.flatMap(({ seat, category }) => priceOf(show, seat, category) ?? []));
   return (
     <section class="order" aria-label={text.order}>
       <ul>
@@ -43,7 +45,7 @@ export function Order({ show, seats, email, onEmail, busy, onChoose, onContinue,
               >
                 {categoriesOf(show).map(name => (
                   <option key={name} value={name}>
-                    {ui.categories[name] ?? name}
+                    {categoryName(name, show.terms)}
                   </option>
                 ))}
               </select>
@@ -60,12 +62,15 @@ export function Order({ show, seats, email, onEmail, busy, onChoose, onContinue,
           );
         })}
       </ul>
+      {pricing.notes(seats).map(note => (
+        <p key={note} class="hint">
+          {note}
+        </p>
+      ))}
       <div class="pay">
-        {total && (
-          <p>
-            <span>{showText.seats(seats.length)}</span> <strong>{money(total)}</strong>
-          </p>
-        )}
+        <p>
+          <span>{showText.seats(seats.length)}</span> <strong>{money(pricing.total(seats))}</strong>
+        </p>
         <Button primary busy={busy} onClick={onContinue} id="continue">
           {text.continue}
         </Button>

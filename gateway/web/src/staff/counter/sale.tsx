@@ -1,7 +1,7 @@
 // One sale after the other: choose seats, take the money, print. Each step focuses what comes next, so that Enter goes
 // through a usual sale: number of tickets, Enter, Enter, cash received, Enter, Enter to print, Enter for the next one.
 
-import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
+import { useCallback, useEffect, useMemo, useRef, useState } from 'preact/hooks';
 
 import { call } from '../../api/client.ts';
 import type { Reservation, Show } from '../../api/types.ts';
@@ -9,6 +9,9 @@ import { CodeButton } from '../../customer/reservation/code-button.tsx';
 import { LostSeats } from '../../customer/show/lost-seats.tsx';
 import { Map } from '../../customer/show/map.tsx';
 import { type Chosen, usualCategory } from '../../customer/show/selection.ts';
+import { Breakdown } from '../../order/breakdown.tsx';
+import { Menu } from '../../order/food.tsx';
+import { pricingOf } from '../../order/pricing.ts';
 import type { Feed } from '../../seat-map/feed.ts';
 import type { SeatMap } from '../../seat-map/index.ts';
 import type { Hall, Seat, Status } from '../../seat-map/seats.ts';
@@ -37,7 +40,9 @@ type Step =
   | { name: 'payment' }
   | { name: 'done'; reservation: Reservation; /** In the smallest unit. */ change: number };
 
-export function Sale({ feed, show, hall, earlier, isClosed }: Props) {
+export function Sale({ feed, show: listed, hall, earlier, isClosed }: Props) {
+  const pricing = useMemo(() => pricingOf(listed, 'counter'), [listed]);
+  const show = useMemo(() => ({ ...listed, prices: pricing.prices }), [listed]);
   const [step, setStep] = useState<Step>({ name: 'seats' });
   const [seats, setSeats] = useState<Chosen[]>(() =>
     (earlier?.seats ?? []).map(({ seat, category }) => ({ seat: hall.byName.get(seat)!, category })),
@@ -149,6 +154,7 @@ export function Sale({ feed, show, hall, earlier, isClosed }: Props) {
         {blocked && <Unblock showId={show.id} seats={[blocked]} onDone={() => setBlocked(undefined)} />}
         {step.name === 'seats' && (
           <Order
+            pricing={pricing}
             show={show}
             seats={seats}
             email={email}
@@ -185,6 +191,21 @@ export function Sale({ feed, show, hall, earlier, isClosed }: Props) {
               setStep(step => (isPaid ? { name: 'done', reservation, change: 0 } : { ...step }));
             }}
           />
+        )}
+        {step.name === 'payment' && held.current?.breakdown && (
+          <>
+            <Menu
+              reservation={held.current}
+              terms={show.terms}
+              onChange={changed => {
+                // The sale may have ended during the request.
+                if (held.current?.id !== changed.id) return;
+                held.current = changed;
+                setStep(step => ({ ...step }));
+              }}
+            />
+            <Breakdown breakdown={held.current.breakdown} total={held.current.total} />
+          </>
         )}
         {step.name === 'done' && <Done reservation={step.reservation} change={step.change} onNext={startOver.run} />}
         {step.name !== 'done' && <p class="soft hint-keys">{text.keys}</p>}

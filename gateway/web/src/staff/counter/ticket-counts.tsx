@@ -7,6 +7,7 @@ import type { Hall } from '../../seat-map/seats.ts';
 import { counter as text } from '../../text/counter.ts';
 import { ui } from '../../text/ui.ts';
 import { Button } from '../../ui/button.tsx';
+import { categoryName } from '../../ui/category.ts';
 import { useSubmit } from '../../ui/hooks.ts';
 import { money } from '../../ui/money.ts';
 import { Note } from '../frame/note.tsx';
@@ -57,7 +58,7 @@ export function TicketCounts({ show, hall, seats, onChoose }: Props) {
         const price = show.prices.find(price => price.category === name && price.seat_type === type);
         return (
           <label key={name}>
-            <span>{ui.categories[name] ?? name}</span>
+            <span>{categoryName(name, show.terms)}</span>
             <small>{price && money(price.amount)}</small>
             <input
               ref={i === 0 ? first : undefined}

@@ -1,7 +1,7 @@
 // Converts between a cinema's local time and instants. Pure functions.
 
 /** A business day begins at six in the morning, as in ui/time.ts. */
-const DAY_BEGINS = '06:00';
+export const DAY_BEGINS = '06:00';
 
 const clocks = new Map<string, Intl.DateTimeFormat>();
 

@@ -4,9 +4,9 @@ import { render } from 'preact';
 
 import type { Reservation } from '../../api/types.ts';
 import { type Codes, loadCodes } from '../../customer/reservation/saved.ts';
+import { orderedCategory } from '../../order/lines.ts';
 import { booking } from '../../text/booking.ts';
 import { staff as text } from '../../text/staff.ts';
-import { ui } from '../../text/ui.ts';
 import { Button } from '../../ui/button.tsx';
 import { useSubmit } from '../../ui/hooks.ts';
 import { money } from '../../ui/money.ts';
@@ -48,7 +48,7 @@ async function print(reservation: Reservation, codes: Codes): Promise<void> {
 }
 
 function Paper({
-  reservation: { show, seats, tickets, reference },
+  reservation: { show, seats, tickets, reference, breakdown },
   codes,
 }: {
   reservation: Reservation;
@@ -73,7 +73,7 @@ function Paper({
               </p>
               <img src={codes[id]} alt="" />
               <p>
-                {seat && `${ui.categories[seat.category] ?? seat.category}, ${money(seat.price)} · `}
+                {seat && `${orderedCategory(seat.category, breakdown)}, ${money(seat.price)} · `}
                 {reference}
               </p>
             </section>

@@ -16,6 +16,7 @@ const PAGES = [
   ['/staff', text.pages.today],
   ['/staff/door', text.pages.door],
   ['/staff/shows', text.pages.shows],
+  ['/staff/prices', text.pages.prices],
   ['/staff/bookings', text.pages.bookings],
   ['/staff/gift-codes', text.pages.giftCodes],
   ['/staff/reports', text.pages.reports],

@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
 
 import { call, read } from '../../api/client.ts';
-import type { Cinema, CinemaDetails, Film, Show } from '../../api/types.ts';
+import type { Cinema, CinemaDetails, Film, Show, ShowFormat } from '../../api/types.ts';
+import { prices as pricesText } from '../../text/prices.ts';
 import { timetable as text } from '../../text/timetable.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -12,14 +13,19 @@ import { toast } from '../../ui/toast.tsx';
 import { DateTimeField } from '../frame/date-time-field.tsx';
 import { addDays, fromField, localTime } from '../frame/days.ts';
 import { Note } from '../frame/note.tsx';
+import { FormatField } from '../prices/format-field.tsx';
+import { Check } from '../prices/inputs.tsx';
+import { ruleAt } from '../prices/matching.ts';
 import { FilmChooser } from './film-chooser.tsx';
 import { Prices } from './prices.tsx';
-import { pricesOf, type PriceTable, requested } from './price-table.ts';
+import { labelsOf, pricesOf, type PriceTable, requested } from './price-table.ts';
 
 const MINUTE_MS = 60_000;
 const MOST_DAYS = 14;
 /** Shows whose prices are proposed. One alone may lack a type of seat that another hall has. */
 const MODELS = 50;
+
+const daysLater = (local: string, days: number) => addDays(local.slice(0, 10), days) + local.slice(10);
 
 interface Props {
   cinema: Cinema;
@@ -41,7 +47,18 @@ export function NewShow({ cinema, halls, hall: firstHall, start, onCreated, onCl
   const [limit, setLimit] = useState('10');
   const [avoidsGaps, setAvoidsGaps] = useState(false);
   const [prices, setPrices] = useState<PriceTable>();
+  const [format, setFormat] = useState<ShowFormat>('2d');
+  const [wantsCard, setWantsCard] = useState(true);
   const zone = cinema.time_zone;
+
+  const card = useLoad(() => call('get', '/v1/cinemas/{id}/price-card', { path: { id: cinema.id } }));
+  const rules = card.data?.currency === cinema.currency ? card.data.rules : [];
+  const fromCard = wantsCard && rules.length > 0;
+  const ruleNames = () =>
+    Array.from(
+      { length: Math.min(days, MOST_DAYS) },
+      (_, n) => ruleAt(rules, daysLater(begins, n), format)?.name ?? pricesText.noRule,
+    );
 
   const types = useLoad(async () => {
     const { rows } = await read('/v1/halls/{id}', { path: { id: hall } });
@@ -57,7 +74,7 @@ export function NewShow({ cinema, halls, hall: firstHall, start, onCreated, onCl
   const { busy, problem, run } = useSubmit(async () => {
     if (!film || !prices || !types.data) return;
     // Each day is a request of its own. After an error the form contains the days that are left.
-    for (let left = days, at = begins; left > 0; left--, at = addDays(at.slice(0, 10), 1) + at.slice(10)) {
+    for (let left = days, at = begins; left > 0; left--, at = daysLater(at, 1)) {
       setBegins(at);
       setDays(left);
       onCreated(
@@ -69,7 +86,8 @@ export function NewShow({ cinema, halls, hall: firstHall, start, onCreated, onCl
             on_sale_at: sale ? fromField(zone, sale) : null,
             max_seats_per_customer: Number(limit) || null,
             single_gap_rule: avoidsGaps,
-            prices: requested(prices, types.data, cinema.currency),
+            format,
+            prices: fromCard ? null : requested(prices, types.data, cinema.currency),
           },
         }),
       );
@@ -111,8 +129,19 @@ export function NewShow({ cinema, halls, hall: firstHall, start, onCreated, onCl
             onInput={event => setDays(event.currentTarget.valueAsNumber || 1)}
           />
         </div>
-        {prices && types.data && (
-          <Prices types={types.data} currency={cinema.currency} prices={prices} onChange={setPrices} />
+        <FormatField value={format} onValue={setFormat} />
+        {rules.length > 0 && <Check label={pricesText.fromCard} value={wantsCard} onValue={setWantsCard} />}
+        {fromCard && /^2\d{3}-/.test(begins) && (
+          <p class="hint">{pricesText.applies([...new Set(ruleNames())].join(', '))}</p>
+        )}
+        {card.data && !fromCard && prices && types.data && (
+          <Prices
+            types={types.data}
+            currency={cinema.currency}
+            labels={labelsOf(card.data.terms)}
+            prices={prices}
+            onChange={setPrices}
+          />
         )}
         <details class="part">
           <summary>{text.rules}</summary>
@@ -130,8 +159,8 @@ export function NewShow({ cinema, halls, hall: firstHall, start, onCreated, onCl
             <input type="checkbox" checked={avoidsGaps} onChange={() => setAvoidsGaps(!avoidsGaps)} /> {text.gaps}
           </label>
         </details>
-        <Note problem={problem ?? types.problem} />
-        <Button type="submit" primary busy={busy} disabled={!film || !prices || !types.data}>
+        <Note problem={problem ?? types.problem ?? card.problem} />
+        <Button type="submit" primary busy={busy} disabled={!film || !prices || !types.data || !card.data}>
           {text.create}
         </Button>
       </form>

@@ -1,7 +1,7 @@
 // Prices by seat type and category, as they are typed in. Pure functions.
 
 import { Problem } from '../../api/problem.ts';
-import type { Price, SeatType, Show } from '../../api/types.ts';
+import type { Price, SeatType, Show, Terms } from '../../api/types.ts';
 import { timetable as text } from '../../text/timetable.ts';
 import { ui } from '../../text/ui.ts';
 import { parseAmount, plainAmount } from '../frame/amounts.ts';
@@ -13,6 +13,12 @@ export interface PriceTable {
 }
 
 export const cell = (type: SeatType, category: string) => `${type} ${category}`;
+
+/** The usual categories and those of a cinema, with their names. */
+export const labelsOf = (terms: Terms | null | undefined): Record<string, string> => ({
+  ...ui.categories,
+  ...Object.fromEntries(terms?.categories?.map(({ code, label }) => [code, label]) ?? []),
+});
 
 /** For each type of seat, the prices of the first show that has any. */
 export function pricesOf(shows: Pick<Show, 'prices'>[]): PriceTable {

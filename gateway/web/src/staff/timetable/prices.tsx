@@ -7,13 +7,15 @@ interface Props {
   types: SeatType[];
   currency: string;
   prices: PriceTable;
+  /** The categories that can have prices, with their names. */
+  labels: Record<string, string>;
   onChange: (prices: PriceTable) => void;
 }
 
-export function Prices({ types, currency, prices, onChange }: Props) {
+export function Prices({ types, currency, prices, labels, onChange }: Props) {
   const { categories, amounts } = prices;
-  const name = (category: string) => ui.categories[category] ?? category;
-  const others = Object.keys(ui.categories).filter(category => !categories.includes(category));
+  const name = (category: string) => labels[category] ?? category;
+  const others = Object.keys(labels).filter(category => !categories.includes(category));
   return (
     <div class="table prices">
       <table>

@@ -9,6 +9,7 @@ import { timetable as text } from '../../text/timetable.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
+import { hallAndFormat } from '../../ui/hall.ts';
 import { useSubmit } from '../../ui/hooks.ts';
 import { clockTime, dateAndTime } from '../../ui/time.ts';
 import { DateTimeField } from '../frame/date-time-field.tsx';
@@ -35,7 +36,7 @@ export function ShowDialog({ show, region, start, onChange, onClose }: Props & {
   return (
     <Dialog title={show.title} onClose={onClose}>
       <p>
-        {dateAndTime(show.starts_at_local)} – {clockTime(localTime(zone, show.ends_at))}, {show.hall_name}
+        {dateAndTime(show.starts_at_local)} – {clockTime(localTime(zone, show.ends_at))}, {hallAndFormat(show)}
       </p>
       <Occupancy seats={show.availability} />
       <p class="actions">

@@ -3,24 +3,27 @@ import { useState } from 'preact/hooks';
 import { call } from '../../api/client.ts';
 import type { Show } from '../../api/types.ts';
 import { corrections as text } from '../../text/corrections.ts';
+import { prices as pricesText } from '../../text/prices.ts';
 import { timetable } from '../../text/timetable.ts';
 import { Button } from '../../ui/button.tsx';
 import { Field } from '../../ui/field.tsx';
 import { useSubmit } from '../../ui/hooks.ts';
 import { Note } from '../frame/note.tsx';
+import { Check } from '../prices/inputs.tsx';
 import { Prices } from './prices.tsx';
-import { pricesOf, requested } from './price-table.ts';
+import { labelsOf, pricesOf, requested } from './price-table.ts';
 
 /** Changes what later tickets of a show cost, and how many a customer can have. */
 export function Terms({ show, onChange }: { show: Show; onChange: (show: Show) => void }) {
   const before = show.max_seats_per_customer?.toString() ?? '';
   const [prices, setPrices] = useState(() => pricesOf([show]));
   const [limit, setLimit] = useState(before);
+  const [fromCard, setFromCard] = useState(show.prices_from_card);
   const types = [...new Set(show.prices.map(({ seat_type }) => seat_type))];
   const currency = show.prices[0]!.amount.currency;
   const { busy, problem, run } = useSubmit(async () => {
     const body = {
-      prices: requested(prices, types, currency),
+      ...(fromCard ? { prices_from_card: true } : { prices: requested(prices, types, currency) }),
       ...(limit !== before && { max_seats_per_customer: Number(limit) || null }),
     };
     onChange(await call('patch', '/v1/shows/{id}', { path: { id: show.id }, body }));
@@ -30,7 +33,16 @@ export function Terms({ show, onChange }: { show: Show; onChange: (show: Show) =
       <summary>{text.terms}</summary>
       <form onSubmit={run}>
         <p>{text.termsMeans}</p>
-        <Prices types={types} currency={currency} prices={prices} onChange={setPrices} />
+        <Check label={pricesText.fromCard} value={fromCard} onValue={setFromCard} />
+        {!fromCard && (
+          <Prices
+            types={types}
+            currency={currency}
+            labels={labelsOf(show.terms)}
+            prices={prices}
+            onChange={setPrices}
+          />
+        )}
         <Field
           label={timetable.limit}
           hint={timetable.limitHint}

@@ -15,6 +15,7 @@ export const door: typeof en = {
   ready: 'Halten Sie den QR-Code eines Tickets vor die Kamera.',
   admitted: 'Willkommen',
   seat: seat => `Platz ${seat}`,
+  checkProof: proof => `Prüfen: ${proof}`,
   admittedAt: at => `Eingelassen: ${at}`,
   alone: 'Auf diesem Gerät geprüft, ohne den Server.',
   reasons: {

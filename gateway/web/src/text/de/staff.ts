@@ -3,7 +3,15 @@ import { plural } from '../language.ts';
 
 export const staff: typeof en = {
   navigation: 'Seiten für das Personal',
-  pages: { today: 'Heute', door: 'Einlass', shows: 'Spielplan', bookings: 'Buchungen', giftCodes: 'Gutscheine', reports: 'Umsatz' },
+  pages: {
+    today: 'Heute',
+    door: 'Einlass',
+    shows: 'Spielplan',
+    prices: 'Preise',
+    bookings: 'Buchungen',
+    giftCodes: 'Gutscheine',
+    reports: 'Umsatz',
+  },
   onlyStaff: 'Diese Seite ist für das Personal des Kinos.',
   cinema: 'Kino',
   day: 'Tag',

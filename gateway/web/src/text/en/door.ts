@@ -15,6 +15,7 @@ export const door = {
   ready: 'Hold a ticket’s QR code in front of the camera.',
   admitted: 'Welcome',
   seat: (seat: string) => `Seat ${seat}`,
+  checkProof: (proof: string) => `Check: ${proof}`,
   admittedAt: (at: string) => `Admitted: ${at}`,
   alone: 'Checked on this device, without the server.',
   reasons: {

@@ -4,7 +4,15 @@ import { plural } from '../language.ts';
 
 export const staff = {
   navigation: 'Staff pages',
-  pages: { today: 'Today', door: 'Door', shows: 'Timetable', bookings: 'Bookings', giftCodes: 'Gift cards', reports: 'Takings' },
+  pages: {
+    today: 'Today',
+    door: 'Door',
+    shows: 'Timetable',
+    prices: 'Prices',
+    bookings: 'Bookings',
+    giftCodes: 'Gift cards',
+    reports: 'Takings',
+  },
   onlyStaff: 'This page is for the cinema’s staff.',
   cinema: 'Cinema',
   day: 'Day',

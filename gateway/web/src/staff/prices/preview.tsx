@@ -1,0 +1,46 @@
+import { useState } from 'preact/hooks';
+
+import { now } from '../../api/clock.ts';
+import type { ShowFormat } from '../../api/types.ts';
+import { prices as text } from '../../text/prices.ts';
+import { clockTime, format as formatDate } from '../../ui/time.ts';
+import { addDays, localTime } from '../frame/days.ts';
+import type { RuleDraft } from './draft.ts';
+import { FormatField } from './format-field.tsx';
+import { Input } from './inputs.tsx';
+import { periods } from './matching.ts';
+
+/** Which rule applies when during a week, including unsaved changes. */
+export function Preview({ rules, zone }: { rules: RuleDraft[]; zone: string }) {
+  const [first, setFirst] = useState(localTime(zone, now()).slice(0, 10));
+  const [format, setFormat] = useState<ShowFormat>('2d');
+  // The field is empty or has a longer year while somebody types.
+  const days = /^2\d{3}-/.test(first) ? Array.from({ length: 7 }, (_, n) => addDays(first, n)) : [];
+  return (
+    <section class="card-part">
+      <header>
+        <h2>{text.preview}</h2>
+        <p class="soft">{text.previewMeans}</p>
+      </header>
+      <div class="panel">
+        <div class="fields">
+          <Input label={text.weekFrom} type="date" value={first} onValue={setFirst} />
+          <FormatField value={format} onValue={setFormat} />
+        </div>
+        <dl class="week">
+          {days.map(day => (
+            <div key={day}>
+              <dt>{formatDate(new Date(day), { weekday: 'short', day: 'numeric', month: 'short' })}</dt>
+              {periods(rules, day, format).map(({ from, rule }) => (
+                <dd key={from} class={rule ? '' : 'gap'} style={{ '--rule': String(rule ? rules.indexOf(rule) : 0) }}>
+                  <small>{clockTime(`${day}T${from}:00`)}</small>{' '}
+                  {rule ? rule.name || text.rules.entry(rules.indexOf(rule) + 1) : text.noRule}
+                </dd>
+              ))}
+            </div>
+          ))}
+        </dl>
+      </div>
+    </section>
+  );
+}
