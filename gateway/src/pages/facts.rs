@@ -67,7 +67,29 @@ struct Show {
     ends_at: String,
     status: String,
     prices: Vec<Price>,
+    #[serde(default)]
+    terms: Terms,
     availability: Availability,
+}
+
+#[derive(Default, Deserialize)]
+struct Terms {
+    fees: Vec<Fee>,
+}
+
+#[derive(Deserialize)]
+struct Fee {
+    amount: Money,
+    channels: Vec<String>,
+}
+
+impl Terms {
+    /// The price of one ticket that is bought online. Free tickets have no fees.
+    fn with_fees(&self, price: Money) -> Money {
+        let online = self.fees.iter().filter(|fee| fee.channels.iter().any(|channel| channel == "online"));
+        let fees: i64 = if price.amount > 0 { online.map(|fee| fee.amount.amount).sum() } else { 0 };
+        Money::new(price.amount + fees, price.currency)
+    }
 }
 
 #[derive(Deserialize)]
@@ -204,8 +226,8 @@ fn show(answers: &Answers) -> Option<Facts> {
         format!("{}, {}", link("cinemas", &show.cinema_id, &show.cinema_name), escape(&show.hall_name));
     let _ = write!(content, "<p>{}<br>{place}</p>", time_element(&show.starts_at_local));
     let (lowest, highest) = (
-        show.prices.iter().map(|price| price.amount).min_by_key(|money| money.amount),
-        show.prices.iter().map(|price| price.amount).max_by_key(|money| money.amount),
+        show.prices.iter().map(|price| show.terms.with_fees(price.amount)).min_by_key(|money| money.amount),
+        show.prices.iter().map(|price| show.terms.with_fees(price.amount)).max_by_key(|money| money.amount),
     );
     if is_canceled {
         paragraph(&mut content, "This show is canceled.");
@@ -377,6 +399,14 @@ mod tests {
             "id": "mov_1", "title": "Oz & <Co>", "release_date": "1939-08-25", "runtime_min": 103, "rating": null,
             "genre": "Musical", "cast": ["Judy \"J\" Garland"], "synopsis": "</script>".repeat(40),
         })
+    }
+
+    #[test]
+    fn advertised_prices_include_the_fees_of_online_sales() {
+        let euros = |amount| Money::new(amount, "EUR".parse().unwrap());
+        let fee = |channel: &str| Fee { amount: euros(50), channels: vec![channel.to_owned()] };
+        let terms = Terms { fees: vec![fee("online"), fee("counter")] };
+        assert_eq!([900, 0].map(|price| terms.with_fees(euros(price)).amount), [950, 0]);
     }
 
     #[test]

@@ -2,7 +2,7 @@
 
 import { call } from '../../api/client.ts';
 import { stored } from '../../api/storage.ts';
-import type { Payment, Reservation } from '../../api/types.ts';
+import type { Payment, Reservation, Show } from '../../api/types.ts';
 import { booking as text } from '../../text/booking.ts';
 import { Button } from '../../ui/button.tsx';
 import type { Deadline } from '../../ui/deadline.ts';
@@ -17,6 +17,7 @@ import { usePending } from './use-pending.ts';
 
 interface Props {
   reservation: Reservation;
+  terms: Show['terms'];
   pending: Payment | undefined;
   isTest: boolean;
   hasFailed: boolean;
@@ -24,7 +25,7 @@ interface Props {
   reload: () => Promise<void>;
 }
 
-export function Held({ reservation, pending, isTest, hasFailed, deadline, reload }: Props) {
+export function Held({ reservation, terms, pending, isTest, hasFailed, deadline, reload }: Props) {
   const { id, show_id, seats } = reservation;
   const action = usePending(pending?.id, reload);
   const giveBack = useSubmit(async () => {
@@ -39,7 +40,7 @@ export function Held({ reservation, pending, isTest, hasFailed, deadline, reload
       {!pending && <Countdown deadline={deadline} onEnd={reload} />}
       {isOther && <p class="notice">{text.otherSeats(suggested, names)}</p>}
       <Seats reservation={reservation} />
-      <Order reservation={reservation} onChange={pending ? undefined : reload} />
+      <Order reservation={reservation} terms={terms} onChange={pending ? undefined : reload} />
       {action && (
         <section class="notice pending" role="status">
           <h2>{text.actionTitle}</h2>

@@ -1,26 +1,20 @@
 // What a reservation has beside its seats: proofs, food and drink, fees, tax and receipts.
 
-import { read } from '../../api/client.ts';
-import type { Reservation } from '../../api/types.ts';
+import type { Reservation, Show } from '../../api/types.ts';
 import { Breakdown } from '../../order/breakdown.tsx';
 import { Menu, OrderedFood } from '../../order/food.tsx';
 import { ReceiptsLink } from '../../order/receipts-link.tsx';
 import { order as text } from '../../text/order.ts';
-import { useLoad } from '../../ui/hooks.ts';
 
 interface Props {
   reservation: Reservation;
+  terms: Show['terms'];
   /** Absent if food and drink cannot be changed. */
   onChange?: (() => Promise<void>) | undefined;
 }
 
-export function Order({ reservation, onChange }: Props) {
-  const { show_id: id, breakdown, total, seats, reference, tickets } = reservation;
-  // A reservation without a breakdown has no terms.
-  const { data: terms } = useLoad(
-    async () => breakdown && (await read('/v1/shows/{id}', { path: { id } })).terms,
-    [id],
-  );
+export function Order({ reservation, terms, onChange }: Props) {
+  const { breakdown, total, seats, reference, tickets } = reservation;
   return (
     <>
       {terms?.categories?.map(

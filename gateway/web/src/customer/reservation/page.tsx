@@ -2,8 +2,10 @@
 
 import { useEffect, useState } from 'preact/hooks';
 
+import { read } from '../../api/client.ts';
 import { openByMail, visitor } from '../../api/session.ts';
 import { store } from '../../api/storage.ts';
+import type { Show } from '../../api/types.ts';
 import { booking as text } from '../../text/booking.ts';
 import { guest as guestText } from '../../text/guest.ts';
 import { deadline } from '../../ui/deadline.ts';
@@ -45,11 +47,18 @@ if (token) {
 /** Stays true when the guest sets a password here, so that the page can say what happens next. */
 const cameAsGuest = !!visitor.value?.guest;
 
+let terms: Show['terms'];
+
 async function load() {
   const { reservation, requestedAt, ...rest } = await loadReservation(id);
   // The list of bookings shows it also while the API's list does not contain it yet.
   store('sessionStorage', 'reservation', id);
-  return { ...rest, reservation, deadline: deadline(reservation.expires_in_seconds, requestedAt) };
+  // Loaded before the page is shown, so that the menu does not move the button that pays. Paying works without it.
+  if (reservation.breakdown) {
+    const path = { id: reservation.show_id };
+    terms ??= (await read('/v1/shows/{id}', { path }).catch(() => undefined))?.terms;
+  }
+  return { ...rest, reservation, terms, deadline: deadline(reservation.expires_in_seconds, requestedAt) };
 }
 
 function ReservationPage() {
@@ -105,7 +114,7 @@ function ReservationPage() {
       ) : (
         <Over reservation={reservation} />
       )}
-      {status !== 'reserved' && <Order reservation={reservation} />}
+      {status !== 'reserved' && <Order reservation={reservation} terms={data?.terms} />}
       {data && status === 'paid' && cameAsGuest && (
         <details class="offer">
           <summary>{guestText.offer}</summary>

@@ -52,4 +52,11 @@ export const account: typeof en = {
   delete: 'Mein Konto löschen',
   deleteTitle: 'Konto löschen?',
   keep: 'Behalten',
+  byCode: {
+    'invalid-credentials': 'Adresse oder Passwort stimmen nicht.',
+    'account-disabled': 'Dieses Konto ist gesperrt.',
+    'invalid-mail-token': 'Dieser Link wurde schon benutzt oder ist zu alt. Bitte fordern Sie einen neuen an.',
+    'invalid-phone-code': 'Der Code ist falsch oder zu alt.',
+    'last-admin': 'Das ist das letzte Administratorkonto, es kann nicht gelöscht werden.',
+  },
 };

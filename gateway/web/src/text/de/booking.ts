@@ -87,4 +87,9 @@ export const booking: typeof en = {
   none: 'Sie haben noch nichts gebucht.',
   showMore: 'Mehr anzeigen',
   missingRegions: regions => `Buchungen aus ${list(regions)} fehlen, weil sie gerade nicht erreichbar sind.`,
+  byCode: {
+    'payment-declined':
+      'Die Karte wurde abgelehnt. Sie haben nichts bezahlt; bitte versuchen Sie es mit einer anderen.',
+    'refund-window-closed': 'Diese Tickets können nicht mehr zurückgegeben werden.',
+  },
 };

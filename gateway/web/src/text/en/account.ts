@@ -49,4 +49,11 @@ export const account = {
   delete: 'Delete my account',
   deleteTitle: 'Delete your account?',
   keep: 'Keep it',
+  byCode: {
+    'invalid-credentials': 'The address or the password is wrong.',
+    'account-disabled': 'This account is disabled.',
+    'invalid-mail-token': 'This link was already used or is too old. Please ask for a new one.',
+    'invalid-phone-code': 'The code is wrong or too old.',
+    'last-admin': 'This is the last administrator’s account, so it cannot be deleted.',
+  },
 };

@@ -89,4 +89,8 @@ export const booking = {
   showMore: 'Show more',
   missingRegions: (regions: string[]) =>
     `Bookings from ${list(regions)} are missing, because they cannot be reached at the moment.`,
+  byCode: {
+    'payment-declined': 'The card was declined. You have not paid anything; please try another card.',
+    'refund-window-closed': 'These tickets can no longer be returned.',
+  },
 };
