@@ -23,7 +23,10 @@ test('a manager issues a gift card, and a customer pays with a voucher, that car
   await seat(page, 'C', 3).click();
   await page.getByRole('button', { name: 'Continue to payment' }).click();
   await giveName(page);
-  for (const [code, name] of [[voucher.code, /^Redeem/], [card, /^Use \D*6/]] as const) {
+  for (const [code, name] of [
+    [voucher.code, /^Redeem/],
+    [card, /^Use \D*6/],
+  ] as const) {
     await page.getByRole('button', { name: 'Gift card or voucher' }).click();
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel('Code').fill(code!);

@@ -18,7 +18,9 @@ export function CodeButton(props: Props) {
   return (
     <>
       <p class="actions">
-        <Button busy={busy} onClick={run}>{text.useCode}</Button>
+        <Button busy={busy} onClick={run}>
+          {text.useCode}
+        </Button>
       </p>
       <ProblemNote problem={problem} />
       {loaded && <loaded.CodeDialog {...props} onClose={() => setLoaded(undefined)} />}

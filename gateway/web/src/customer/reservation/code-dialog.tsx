@@ -31,11 +31,15 @@ async function redeem(id: string, found: GiftCode, code: string): Promise<void> 
   const path = { id };
   // The attempt is stored under the id, so that the browser's storage never contains the code.
   if (found.voucher) {
-    await once(`code.${id}`, found.id, key => call('post', '/v1/reservations/{id}/vouchers', { path, body: { code }, key }));
+    await once(`code.${id}`, found.id, key =>
+      call('post', '/v1/reservations/{id}/vouchers', { path, body: { code }, key }),
+    );
     return;
   }
   const body = { method: 'gift_card', token: code } as const;
-  let payment = await once(`code.${id}`, found.id, key => call('post', '/v1/reservations/{id}/payments', { path, body, key }));
+  let payment = await once(`code.${id}`, found.id, key =>
+    call('post', '/v1/reservations/{id}/payments', { path, body, key }),
+  );
   while (payment.status === 'pending') {
     await new Promise(done => setTimeout(done, POLL_MS));
     payment = await call('get', '/v1/payments/{id}', { path: { id: payment.id } });
@@ -66,7 +70,16 @@ export function CodeDialog({ reservation: { id, show, due }, reload, onClose }: 
   return (
     <Dialog title={booking.useCode} onClose={onClose}>
       <form onSubmit={run}>
-        <Field label={text.code} name="code" value={code} onText={setCode} required autofocus autocomplete="off" spellcheck={false} />
+        <Field
+          label={text.code}
+          name="code"
+          value={code}
+          onText={setCode}
+          required
+          autofocus
+          autocomplete="off"
+          spellcheck={false}
+        />
         <p role="status">
           {balance && text.balance(money(balance))}
           {found?.voucher && discountText(found.voucher)}
@@ -74,7 +87,11 @@ export function CodeDialog({ reservation: { id, show, due }, reload, onClose }: 
         <CodeNote problem={problem} />
         <p class="actions">
           <Button type="submit" primary busy={busy}>
-            {balance ? text.useCard(money(balance.amount < due.amount ? balance : due)) : found ? text.useVoucher : text.check}
+            {balance
+              ? text.useCard(money(balance.amount < due.amount ? balance : due))
+              : found
+                ? text.useVoucher
+                : text.check}
           </Button>
         </p>
       </form>

@@ -21,7 +21,8 @@ interface Props {
 }
 
 function integer(value: number | undefined): number {
-  if (value === undefined || !Number.isInteger(value)) throw new Problem(422, { code: 'no-number', detail: text.noNumber });
+  if (value === undefined || !Number.isInteger(value))
+    throw new Problem(422, { code: 'no-number', detail: text.noNumber });
   return value;
 }
 
@@ -30,18 +31,31 @@ export function IssueCard({ cinema: { id, currency }, onIssued }: Props) {
   const [paidWith, setPaidWith] = useState<keyof typeof text.means>('cash');
   const { busy, problem, run } = useSubmit(async () => {
     const body = { amount: integer(parseAmount(amount, currency)), paid_with: paidWith };
-    onIssued(await once(`gift-card.${id}`, body, key => call('post', '/v1/cinemas/{id}/gift-cards', { path: { id }, body, key })));
+    onIssued(
+      await once(`gift-card.${id}`, body, key =>
+        call('post', '/v1/cinemas/{id}/gift-cards', { path: { id }, body, key }),
+      ),
+    );
     setAmount('');
   });
   return (
     <form class="panel" aria-label={text.card} onSubmit={run}>
       <h2>{text.card}</h2>
       <div class="fields">
-        <Field label={text.amountIn(currency)} name="amount" inputMode="decimal" required value={amount} onText={setAmount} />
+        <Field
+          label={text.amountIn(currency)}
+          name="amount"
+          inputMode="decimal"
+          required
+          value={amount}
+          onText={setAmount}
+        />
         <Choice label={text.paidWith} options={text.means} value={paidWith} onValue={setPaidWith} />
       </div>
       <Note problem={problem} />
-      <Button type="submit" primary busy={busy}>{text.issueCard}</Button>
+      <Button type="submit" primary busy={busy}>
+        {text.issueCard}
+      </Button>
     </form>
   );
 }
@@ -59,7 +73,9 @@ export function IssueVoucher({ cinema: { id, currency, time_zone }, onIssued }: 
       valid_from: from ? fromField(time_zone, from) : null,
       valid_until: until ? fromField(time_zone, until) : null,
     };
-    onIssued(await once(`voucher.${id}`, body, key => call('post', '/v1/cinemas/{id}/vouchers', { path: { id }, body, key })));
+    onIssued(
+      await once(`voucher.${id}`, body, key => call('post', '/v1/cinemas/{id}/vouchers', { path: { id }, body, key })),
+    );
   });
   const unit = type === 'percent' ? text.discounts.percent : text.amountIn(currency);
   return (
@@ -75,7 +91,9 @@ export function IssueVoucher({ cinema: { id, currency, time_zone }, onIssued }: 
         <DateTimeField label={text.validUntil} value={until} onValue={setUntil} />
       </div>
       <Note problem={problem} />
-      <Button type="submit" primary busy={busy}>{text.issueVoucher}</Button>
+      <Button type="submit" primary busy={busy}>
+        {text.issueVoucher}
+      </Button>
     </form>
   );
 }
@@ -94,7 +112,9 @@ function Choice<T extends string>({ label, options, value, onValue }: ChoiceProp
       <label for={id}>{label}</label>
       <select id={id} value={value} onChange={event => onValue(event.currentTarget.value as T)}>
         {Object.entries<string>(options).map(([name, words]) => (
-          <option key={name} value={name}>{words}</option>
+          <option key={name} value={name}>
+            {words}
+          </option>
         ))}
       </select>
     </div>

@@ -24,7 +24,8 @@ const left = ({ gift_card, voucher }: GiftCode) =>
   gift_card ? money(gift_card.balance) : text.usesLeft(voucher!.uses_left, voucher!.uses);
 
 function GiftCodes({ cinema }: { cinema: Cinema }) {
-  const load = (cursor?: string) => call('get', '/v1/cinemas/{id}/gift-codes', { path: { id: cinema.id }, query: { cursor } });
+  const load = (cursor?: string) =>
+    call('get', '/v1/cinemas/{id}/gift-codes', { path: { id: cinema.id }, query: { cursor } });
   const { data, problem, reload, update } = useLoad(load);
   const [issued, setIssued] = useState<GiftCode>();
   const [toBlock, setToBlock] = useState<GiftCode>();
@@ -62,7 +63,9 @@ function GiftCodes({ cinema }: { cinema: Cinema }) {
       </div>
       <form class="find-code" onSubmit={search.run}>
         <Field label={text.find} name="code" autocomplete="off" spellcheck={false} value={code} onText={setCode} />
-        <Button type="submit" busy={search.busy}>{text.search}</Button>
+        <Button type="submit" busy={search.busy}>
+          {text.search}
+        </Button>
       </form>
       <CodeNote problem={search.problem ?? older.problem ?? problem} />
       {data.items.length ? (
@@ -71,7 +74,9 @@ function GiftCodes({ cinema }: { cinema: Cinema }) {
             <thead>
               <tr>
                 {[text.issued, text.worth, text.left, text.validFrom, text.validUntil, text.block].map(head => (
-                  <th key={head} scope="col">{head}</th>
+                  <th key={head} scope="col">
+                    {head}
+                  </th>
                 ))}
               </tr>
             </thead>
@@ -83,7 +88,9 @@ function GiftCodes({ cinema }: { cinema: Cinema }) {
                   <td>{left(item)}</td>
                   <td>{time(item.voucher?.valid_from)}</td>
                   <td>{time(item.voucher?.valid_until)}</td>
-                  <td>{item.blocked ? text.blocked : <Button onClick={() => setToBlock(item)}>{text.block}</Button>}</td>
+                  <td>
+                    {item.blocked ? text.blocked : <Button onClick={() => setToBlock(item)}>{text.block}</Button>}
+                  </td>
                 </tr>
               ))}
             </tbody>
@@ -94,7 +101,9 @@ function GiftCodes({ cinema }: { cinema: Cinema }) {
       )}
       {data.next_cursor && (
         <p class="actions">
-          <Button busy={older.busy} onClick={older.run}>{text.older}</Button>
+          <Button busy={older.busy} onClick={older.run}>
+            {text.older}
+          </Button>
         </p>
       )}
       {issued && (
@@ -109,7 +118,9 @@ function GiftCodes({ cinema }: { cinema: Cinema }) {
           <p>{text.blockWarning}</p>
           <CodeNote problem={block.problem} />
           <p class="actions">
-            <Button primary busy={block.busy} onClick={block.run}>{text.block}</Button>
+            <Button primary busy={block.busy} onClick={block.run}>
+              {text.block}
+            </Button>
           </p>
         </Dialog>
       )}

@@ -27,7 +27,13 @@ export const bookings: typeof en = {
   changeOrPay: 'Plätze ändern oder bezahlen',
   cancelSeats: 'Plätze stornieren',
   payments: 'Zahlungen',
-  methods: { cash: 'Bar', card: 'Karte', online: 'Online', gift_card: 'Geschenkkarte', exchange: 'Umgetauschte Tickets' },
+  methods: {
+    cash: 'Bar',
+    card: 'Karte',
+    online: 'Online',
+    gift_card: 'Geschenkkarte',
+    exchange: 'Umgetauschte Tickets',
+  },
   disputes: { open: 'angefochten', won: 'Anfechtung abgewiesen', lost: 'zurückgebucht' },
   paymentStates: {
     pending: 'In Bearbeitung',
