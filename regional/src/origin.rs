@@ -34,7 +34,7 @@ pub fn client_address(headers: &HeaderMap) -> Option<IpAddr> {
     Some(reported.to_canonical())
 }
 
-fn is_public(address: IpAddr) -> bool {
+pub fn is_public(address: IpAddr) -> bool {
     // Shared address space between carriers and their customers (RFC 6598).
     let carrier = |v4: Ipv4Addr| v4.octets()[0] == 100 && (64..128).contains(&v4.octets()[1]);
     match address {

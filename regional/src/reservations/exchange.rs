@@ -25,7 +25,7 @@ use super::requests::{MAX_SEATS, WantedSeat, wanted};
 use crate::app::App;
 use crate::commands::{CallerContext, DryRun, RequestOrigin, mark_replayed, with_show_headers};
 use crate::forward::{self, Call};
-use crate::origin::ClientAddress;
+use crate::origin::is_public;
 use crate::payments::transfer;
 use crate::shifts::{CashFlow, check_cash};
 
@@ -109,7 +109,7 @@ impl ExchangeView {
 pub async fn exchange(
     State(app): State<App>,
     authorized: Authorized,
-    (origin, ClientAddress(address)): (RequestOrigin, ClientAddress),
+    origin: RequestOrigin,
     Path(id): Path<ReservationId>,
     Query(dry): Query<DryRun>,
     key: Result<RequiredIdempotencyKey, Problem>,
@@ -149,7 +149,7 @@ pub async fn exchange(
         customer: old.customer,
         contact: old.contact.clone(),
         details: old.details.clone(),
-        address,
+        address: origin.address.filter(|address| is_public(*address)),
         caller: CallerContext::new(&authorized, origin, !is_own),
         key,
     };
