@@ -203,6 +203,10 @@ pub enum CtlCommand {
     },
     /// Move a show to another region that replicates its journal
     Move { show: common::ShowId, to: RegionName },
+    /// Check that sales and the registry would continue if a region stopped now
+    ReadyToLose { region: RegionName },
+    /// Enable the features of the release that all processes run; the previous release cannot run afterwards
+    FinishUpgrade,
     /// Move all shows away from a region
     Drain { region: RegionName },
     /// End a drain: shows may move to the region again

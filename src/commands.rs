@@ -3,6 +3,7 @@
 mod archives;
 mod operators;
 mod outage;
+mod ready_to_lose;
 
 use std::path::{Path, PathBuf};
 use std::time::Instant;
@@ -131,6 +132,8 @@ async fn run_ctl(ctl: Ctl) -> anyhow::Result<()> {
         CtlCommand::DemoOutage { region, end: true } => return outage::end(&ctl.data, region).await,
         CtlCommand::Move { .. }
         | CtlCommand::Drain { .. }
+        | CtlCommand::ReadyToLose { .. }
+        | CtlCommand::FinishUpgrade
         | CtlCommand::Undrain { .. }
         | CtlCommand::Restored { .. }
         | CtlCommand::GiveUp { .. }

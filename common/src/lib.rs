@@ -29,6 +29,7 @@ pub mod telemetry;
 pub mod text;
 pub mod timeouts;
 pub mod tls;
+pub mod version;
 pub mod webhook_signature;
 
 pub use boottime::BootTime;

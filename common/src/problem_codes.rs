@@ -65,6 +65,12 @@ pub const ALL: &[ProblemCode] = &[
         "Add seats, or pay in cash at the counter.",
     ),
     ProblemCode::new(
+        "another-region-drains",
+        &[409],
+        "Another region is drained. If both were stopped, shows could lose their majority.",
+        "Finish the work on the other region and undrain it first.",
+    ),
+    ProblemCode::new(
         "body-incomplete",
         &[400],
         "The connection ended, or the chunks were malformed, before the whole request body had arrived.",
@@ -417,6 +423,12 @@ pub const ALL: &[ProblemCode] = &[
         &[503],
         "The platform cannot tell at the moment whether the request took effect.",
         "Repeat the request with the same idempotency key until the response is a different one.",
+    ),
+    ProblemCode::new(
+        "outdated-process",
+        &[409],
+        "A process runs an older release, or does not run, so that its release is unknown.",
+        "Start the processes that `detail` names with the new release, and repeat the request.",
     ),
     ProblemCode::new(
         "overloaded",

@@ -283,6 +283,7 @@ const TABLE: &[Route] = &[
     any("/v1/webhooks/{*rest}", Region).writes(Sell),
     // For operators: any region answers for the whole platform.
     any("/v1/cluster", Region),
+    any("/v1/cluster/finish-upgrade", Region),
     any("/v1/voters/{id}", Region),
     any("/v1/regions/{name}/drain", Region),
     any("/v1/regions/{name}/undrain", Region),

@@ -45,6 +45,9 @@ pub struct Config {
     pub peers: Vec<Peer>,
     /// True on exactly one voter of a new group, which founds it. Has no effect later.
     pub bootstrap: bool,
+    /// The platform version at which a new platform starts; the newest if absent. Has no effect later.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub initial_version: Option<u32>,
     /// After this time with a new disk, a voter gets its vote back without an operator's order.
     pub replace_disk_after_ms: u64,
     /// The heartbeat interval, and the shortest limit for a voter's response: at least a round trip and a disk flush.
@@ -112,6 +115,7 @@ impl Default for Config {
             peer_tls: Certificates::default(),
             peers: Vec::new(),
             bootstrap: false,
+            initial_version: None,
             replace_disk_after_ms: 600_000,
             heartbeat_ms: 200,
             election_min_ms: 500,

@@ -8,6 +8,7 @@
 //! - `elections`, `runtime`: adapt openraft's fixed timeouts to slow voters.
 //! - `liveness`, `moves`: pure rules that decide which processes and regions are lost, and which shows move.
 //!   `supervisor` executes their commands on the leader.
+//! - `upgrade`: which versions the processes support, and when the platform's version may rise.
 //! - [`client`]: for the services that use the registry.
 //!
 //! This crate does not depend on Postgres, and treats a show as an opaque id; seats never reach it.
@@ -34,6 +35,7 @@ pub mod state;
 mod store;
 mod supervisor;
 mod types;
+mod upgrade;
 mod watch;
 mod wire;
 

@@ -136,7 +136,11 @@ impl Node {
 
     fn disk_now(&self, voter: u64) -> Option<Disk> {
         if voter == voter_of(self.id()) {
-            return Some(Disk { node_id: self.id(), is_new: !self.has_group() });
+            return Some(Disk {
+                node_id: self.id(),
+                is_new: !self.has_group(),
+                version: common::version::NEWEST,
+            });
         }
         self.network().disk(voter)
     }
@@ -156,6 +160,11 @@ impl Node {
         let Some(disk) = disk else {
             return refuse("voter-unreachable", format!("no voter answers at {}; start it first", peer.url));
         };
+        if disk.version < self.platform_version() {
+            let reason =
+                format!("voter {voter} runs an older release, which cannot read the log; upgrade it first");
+            return refuse(crate::upgrade::OUTDATED, reason);
+        }
         let members = Members::of(self);
         if members.disks_of(voter) == BTreeSet::from([disk.node_id]) && members.target.is_none() {
             return Ok(());
@@ -331,4 +340,6 @@ pub struct Disk {
     pub node_id: NodeId,
     /// It contains no log and no vote.
     pub is_new: bool,
+    /// The newest platform version that the voter's program supports.
+    pub version: u32,
 }

@@ -72,14 +72,19 @@ struct Voter {
 }
 
 impl Voter {
-    /// Requests and records the disk with which the voter runs. `None`: it did not respond.
-    async fn request_disk(&self) -> Option<Disk> {
+    async fn request_status(&self) -> Option<StatusReply> {
         let mut client = RegistryClient::new(self.channel.clone());
         let answer = timeout(KEEPALIVE_INTERVAL, client.status(StatusRequest {})).await;
-        let disk = answer.ok().and_then(Result::ok).and_then(|status| {
-            let StatusReply { node_id, new_disk, .. } = status.into_inner();
+        Some(answer.ok()?.ok()?.into_inner())
+    }
+
+    /// Requests and records the disk with which the voter runs. `None`: it did not respond.
+    async fn request_disk(&self) -> Option<Disk> {
+        let disk = self.request_status().await.and_then(|status| {
+            let StatusReply { node_id, new_disk, version, .. } = status;
+            let version = common::version::announced(version);
             // Earlier versions do not send the id.
-            (node_id != 0).then_some(Disk { node_id, is_new: new_disk })
+            (node_id != 0).then_some(Disk { node_id, is_new: new_disk, version })
         });
         *self.disk.lock().expect("no code panics while holding it") = disk;
         disk
@@ -156,6 +161,11 @@ impl Network {
     /// As [`Self::disk`], from a new request instead of the last periodic one.
     pub async fn request_disk(&self, voter: u64) -> Option<Disk> {
         self.voter(voter)?.request_disk().await
+    }
+
+    /// `None`: the voter did not respond.
+    pub async fn request_status(&self, id: NodeId) -> Option<StatusReply> {
+        self.voter(id)?.request_status().await
     }
 
     /// Whether the voter answered the last message that was sent to it.

@@ -22,6 +22,7 @@ use crate::state::{Answer, Command, ShowRecord};
 use crate::store::{self, LogStore, SharedRegistry};
 use crate::supervisor::Heartbeats;
 use crate::types::{NodeId, Raft, RaftMetrics};
+use crate::upgrade::Announcements;
 
 const STOP_DEADLINE: Duration = Duration::from_secs(5);
 /// How much longer than configured a slow leader may be silent.
@@ -42,6 +43,7 @@ pub struct Node {
     published_leader: watch::Sender<Option<NodeId>>,
     heartbeats: Heartbeats,
     change_under_way: ChangeUnderWay,
+    announcements: Announcements,
 }
 
 impl Node {
@@ -72,6 +74,7 @@ impl Node {
             published_leader,
             heartbeats,
             change_under_way: ChangeUnderWay::default(),
+            announcements: Announcements::default(),
         })
     }
 
@@ -85,6 +88,19 @@ impl Node {
 
     pub fn change_under_way(&self) -> &ChangeUnderWay {
         &self.change_under_way
+    }
+
+    pub fn announcements(&self) -> &Announcements {
+        &self.announcements
+    }
+
+    pub fn initial_version(&self) -> Option<u32> {
+        self.config.initial_version
+    }
+
+    /// Returns when the local registry contains every committed change. Only on the leader.
+    pub async fn confirm_leadership(&self) -> Result<(), ProposeError> {
+        self.leadership.confirm().await
     }
 
     pub fn raft(&self) -> &Raft {

@@ -127,7 +127,8 @@ async fn serve(
     let peers = RaftPeerServer::new(PeerService { node: Arc::clone(&node), access: Arc::clone(&access) })
         .max_decoding_message_size(MESSAGE_BYTES_MAX)
         .max_encoding_message_size(MESSAGE_BYTES_MAX);
-    let service = RegistryService { node, access, metrics, stop: server_stop.clone() };
+    let service =
+        RegistryService { node, access, metrics, drains: Arc::default(), stop: server_stop.clone() };
     Server::builder()
         .http2_keepalive_interval(Some(Duration::from_secs(2)))
         .http2_keepalive_timeout(Some(Duration::from_secs(3)))

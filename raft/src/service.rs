@@ -13,8 +13,11 @@ use common::proto::registry::ownership_client::OwnershipClient;
 use common::proto::registry::ownership_server::Ownership;
 use common::proto::registry::registry_client::RegistryClient;
 use common::proto::registry::registry_server::Registry;
+use common::version::{NEWEST, announced};
+use futures::StreamExt;
+use futures::stream::BoxStream;
+use tokio::sync::Mutex;
 use tokio::time::sleep;
-use tokio_stream::wrappers::ReceiverStream;
 use tokio_util::sync::CancellationToken;
 use tonic::metadata::AsciiMetadataValue;
 use tonic::transport::Channel;
@@ -29,6 +32,7 @@ use crate::node::Node;
 use crate::proposals::ProposeError;
 use crate::state::{Answer, Command, OpenSession, RegionRecord};
 use crate::types::NodeId;
+use crate::upgrade::{OUTDATED, other_draining};
 use crate::watch;
 use crate::wire::{BadMessage, CreateShow, region_name, show_id};
 
@@ -45,6 +49,8 @@ pub struct RegistryService {
     pub node: Arc<Node>,
     pub access: Arc<AccessControl>,
     pub metrics: Metrics,
+    /// Held from the check that no other region drains until the drain is committed.
+    pub drains: Arc<Mutex<()>>,
     /// Ends the watch streams, which would otherwise block a graceful shutdown.
     pub stop: CancellationToken,
 }
@@ -86,7 +92,7 @@ impl RegistryService {
         id: NodeId,
         call: impl Future<Output = Result<Response<T>, Status>>,
     ) -> Result<Response<T>, Status> {
-        use tonic::Code::{FailedPrecondition, InvalidArgument, NotFound};
+        use tonic::Code::{FailedPrecondition, InvalidArgument, NotFound, Unimplemented};
         let answered = tokio::select! {
             answered = call => answered,
             // A lost leader never responds, and its successor can execute the repeated call.
@@ -97,7 +103,12 @@ impl RegistryService {
         };
         match answered {
             Ok(reply) => Ok(Response::new(reply.into_inner())),
-            Err(status) if matches!(status.code(), FailedPrecondition | InvalidArgument | NotFound) => {
+            Err(status)
+                if matches!(
+                    status.code(),
+                    FailedPrecondition | InvalidArgument | NotFound | Unimplemented
+                ) =>
+            {
                 let mut forwarded_status = Status::new(status.code(), status.message());
                 if let Some(code) = status.metadata().get(REFUSAL) {
                     forwarded_status.metadata_mut().insert(REFUSAL, code.clone());
@@ -171,6 +182,18 @@ impl RegistryService {
         Ok(Command::CreateShow { id, home, replicas })
     }
 
+    /// Rejects a process that could not read what the others write.
+    fn require_version(&self, supported: u32) -> Result<(), Status> {
+        let version = self.node.platform_version();
+        if supported < version {
+            let reason = format!(
+                "the platform is at version {version}, and this program supports {supported}; upgrade it"
+            );
+            return Err(refused(OUTDATED, reason));
+        }
+        Ok(())
+    }
+
     fn status_now(&self) -> proto::StatusReply {
         let raft = self.node.metrics();
         let name = |id: NodeId| self.node.peer(id).map_or_else(String::new, |p| p.region.to_string());
@@ -209,6 +232,9 @@ impl RegistryService {
             members: self.node.peers().iter().map(member).collect(),
             node_id: self.node.id(),
             new_disk: !self.node.has_group(),
+            version: NEWEST,
+            platform_version: applied.registry.platform().version,
+            watchers: self.node.announcements().watchers(),
         }
     }
 }
@@ -245,7 +271,7 @@ fn forwarded_request<T>(message: T) -> Request<T> {
 
 #[tonic::async_trait]
 impl Registry for RegistryService {
-    type WatchStream = ReceiverStream<Result<proto::WatchEvent, Status>>;
+    type WatchStream = BoxStream<'static, Result<proto::WatchEvent, Status>>;
 
     async fn open_session(
         &self,
@@ -254,6 +280,9 @@ impl Registry for RegistryService {
         let open = OpenSession::try_from(request.get_ref().clone())?;
         self.access.require_region(&request, &open.region)?;
         forward_to_leader!(self, request, RegistryClient, open_session);
+        let version = announced(request.get_ref().version);
+        self.require_version(version)?;
+        self.node.set_initial_version(version).await?;
         match self.propose(Command::OpenSession(open)).await? {
             Answer::Session { no } => Ok(Response::new(proto::OpenSessionReply { no })),
             other => Err(unexpected_answer(&other)),
@@ -290,7 +319,17 @@ impl Registry for RegistryService {
             // Its empty state would make the watcher forget every region and process.
             return Err(Status::unavailable("this voter has a new disk"));
         }
-        Ok(Response::new(watch::start(Arc::clone(&self.node), request.get_ref().many, self.stop.clone())))
+        let version = announced(request.get_ref().version);
+        self.require_version(version)?;
+        let address = common::tls::address(&request).map(|ip| ip.to_string()).unwrap_or_default();
+        let listed = self.node.announcements().record_watcher(proto::Watcher { address, version });
+        let events = watch::start(Arc::clone(&self.node), request.get_ref().many, self.stop.clone());
+        let events = events.map(move |event| {
+            // The stream owns the entry, so the watcher is listed until it disconnects.
+            let _listed = &listed;
+            event
+        });
+        Ok(Response::new(events.boxed()))
     }
 
     async fn status(
@@ -307,11 +346,15 @@ impl Ownership for RegistryService {
         let region = region_name(&request.get_ref().region)?;
         self.access.require_region(&request, &region)?;
         forward_to_leader!(self, request, OwnershipClient, beat);
-        let proto::BeatRequest { session, healthy, caught_up, store, .. } = request.into_inner();
+        let proto::BeatRequest { session, healthy, caught_up, store, version, .. } = request.into_inner();
+        let version = announced(version);
+        // An older process that started while the upgrade was being finished must stop leading shows.
+        self.require_version(version).map_err(|outdated| Status::not_found(outdated.message()))?;
         if !self.node.has_session(session).await? {
             self.node.heartbeats().record_ended(&region);
             return Err(Status::not_found("the session has ended"));
         }
+        self.node.announcements().record_session(session, version, &self.node.registry().read().registry);
         self.node.heartbeats().record(session, &region, HeartbeatReport { healthy, caught_up });
         let record = self.node.registry().read().registry.region(&region).cloned();
         let record = record.ok_or_else(|| Status::not_found("unknown region"))?;
@@ -351,6 +394,13 @@ impl Ownership for RegistryService {
         self.access.require_regional(&request)?;
         let region = region_name(&request.get_ref().region)?;
         forward_to_leader!(self, request, OwnershipClient, drain);
+        let _one_at_a_time = self.drains.lock().await;
+        self.node.confirm_leadership().await?;
+        let other = other_draining(&self.node.registry().read().registry, &region);
+        if let Some(other) = other {
+            let reason = format!("`{other}` is drained; finish the work there and undrain it first");
+            return Err(refused("another-region-drains", reason));
+        }
         self.propose_for_region(Command::Drain { region }).await
     }
 
@@ -404,6 +454,28 @@ impl Ownership for RegistryService {
             false => self.node.admit_voter(voter).await,
         };
         changed.map_err(|MembershipRefusal { code, reason }| refused(code, reason))?;
+        Ok(Response::new(self.status_now()))
+    }
+
+    async fn finish_upgrade(
+        &self,
+        request: Request<proto::FinishUpgradeRequest>,
+    ) -> Result<Response<proto::StatusReply>, Status> {
+        self.access.require_regional(&request)?;
+        let version = request.get_ref().version;
+        forward_to_leader!(self, request, OwnershipClient, finish_upgrade);
+        self.node.confirm_leadership().await?;
+        if self.node.platform_version() < version {
+            let obstacles = self.node.upgrade_obstacles(version, self.status_now()).await.join("; ");
+            if !obstacles.is_empty() {
+                let reason = format!(
+                    "version {version} cannot begin: {obstacles}. Start them with the new release first"
+                );
+                return Err(refused(OUTDATED, reason));
+            }
+            self.propose(Command::RaiseVersion { version }).await?;
+            tracing::warn!(version, "the upgrade is finished");
+        }
         Ok(Response::new(self.status_now()))
     }
 }

@@ -107,6 +107,7 @@ impl Watcher {
 async fn snapshot(node: &Node, watcher: &Watcher, start: &WatchStart) -> Result<(), Disconnected> {
     let index = start.index;
     watcher.send(index, Event::SnapshotBegin(proto::SnapshotBegin {})).await?;
+    watcher.send(index, Event::Platform(start.platform.clone().into())).await?;
     for region in &start.regions {
         watcher.send(index, Event::Region(region.clone().into())).await?;
     }

@@ -4,7 +4,8 @@ use common::proto::registry as proto;
 use common::{RegionName, ShowId};
 
 use crate::state::{
-    Change, Command, OpenSession, RegionRecord, RegionState, SessionRecord, ShowRecord, TicketKey,
+    Change, Command, OpenSession, PlatformRecord, RegionRecord, RegionState, SessionRecord, ShowRecord,
+    TicketKey,
 };
 use crate::supervisor::StorePosition;
 
@@ -256,9 +257,24 @@ impl TryFrom<proto::Region> for RegionRecord {
     }
 }
 
+impl From<PlatformRecord> for proto::Platform {
+    fn from(platform: PlatformRecord) -> Self {
+        Self { version: platform.version }
+    }
+}
+
+impl TryFrom<proto::Platform> for PlatformRecord {
+    type Error = BadMessage;
+
+    fn try_from(message: proto::Platform) -> Result<Self, BadMessage> {
+        Ok(Self { version: message.version })
+    }
+}
+
 impl From<Change> for proto::watch_event::Event {
     fn from(change: Change) -> Self {
         match change {
+            Change::Platform(platform) => Self::Platform(platform.into()),
             Change::Region(region) => Self::Region(region.into()),
             Change::Session(session) => Self::Session(session.into()),
             Change::SessionClosed(no) => Self::SessionClosed(proto::SessionClosed { no }),

@@ -171,6 +171,7 @@ async fn invalid_requests_are_refused_and_retries_are_harmless() {
     let bad_show = CreateShowRequest { show_id: "mov_1".into(), home: "eu".into(), replicas: vec![] };
     assert_eq!(raw.create_show(bad_show).await.unwrap_err().code(), Code::InvalidArgument);
     let mut open = OpenSessionRequest {
+        version: common::version::NEWEST,
         region: "eu".into(),
         http_url: "http://eu-0".into(),
         grpc_url: String::new(),

@@ -246,8 +246,7 @@ async fn a_drained_region_loses_its_shows_and_refusals_carry_codes() {
     assert_eq!(code(client.change_replicas(show, &[region("ap")], 3).await), "change-under-way");
     assert_eq!(code(client.settle_replicas(show, 2).await), "epoch-passed");
     assert!(client.settle_replicas(show, 3).await.unwrap().prior.is_empty());
-    client.drain(&us).await.unwrap();
-    assert_eq!(code(client.drain(&region("ap")).await), "last-region");
+    assert_eq!(code(client.drain(&us).await), "another-region-drains");
     assert_eq!(code(client.drain(&region("mars")).await), "unknown-region");
     for name in [&eu, &us] {
         assert_eq!(client.undrain(name).await.unwrap().state, RegionState::Up);

@@ -39,6 +39,15 @@ pub async fn run(ctl: &Ctl) -> anyhow::Result<()> {
                 given_up["name"], given_up["at_risk"]
             );
         }
+        CtlCommand::ReadyToLose { region } => {
+            let obstacles = super::ready_to_lose::obstacles(&api.get("/v1/cluster").await?, region.as_str());
+            anyhow::ensure!(obstacles.is_empty(), "do not stop {region} now:\n  {}", obstacles.join("\n  "));
+            println!("the platform can continue without {region}");
+        }
+        CtlCommand::FinishUpgrade => {
+            let registry = api.post("/v1/cluster/finish-upgrade", &nothing).await?;
+            println!("the platform is at version {}", registry["platform_version"]);
+        }
         CtlCommand::Ownership { show } => print(&api.get(&format!("/v1/shows/{show}/ownership")).await?)?,
         CtlCommand::Cluster => print(&api.get("/v1/cluster").await?)?,
         CtlCommand::Voters => print_voters(&api.get("/v1/cluster").await?["registry"]),

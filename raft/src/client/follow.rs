@@ -55,7 +55,8 @@ async fn follow_voter(
     view: &RegistryView,
 ) -> Result<std::convert::Infallible, WatchError> {
     let mut voter = voters[at].clone();
-    let opening = timeout(EVENT_TIMEOUT, voter.watch(proto::WatchRequest { many: true }));
+    let request = proto::WatchRequest { many: true, version: common::version::NEWEST };
+    let opening = timeout(EVENT_TIMEOUT, voter.watch(request));
     let mut stream = opening.await.map_err(|_| WatchError::Silent)??.into_inner();
     let mut snapshot = Snapshot::default();
     let mut leaderless_since: Option<Instant> = None;
@@ -75,6 +76,7 @@ async fn follow_voter(
                 let Snapshot { regions, sessions, .. } = std::mem::take(&mut snapshot);
                 view.replace(regions, sessions);
             }
+            Event::Platform(platform) => view.apply(Change::Platform(platform.try_into()?)),
             Event::Region(region) if snapshot.open => snapshot.regions.push(region.try_into()?),
             Event::Session(session) if snapshot.open => snapshot.sessions.push(session.try_into()?),
             Event::Show(show) if snapshot.open => view.add_snapshot_shows(&[show.try_into()?]),

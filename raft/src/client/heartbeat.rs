@@ -53,7 +53,8 @@ impl RegistryClient {
     ) -> Result<HeartbeatReply, HeartbeatError> {
         let HeartbeatReport { healthy, caught_up } = beat;
         let store = store.map(Into::into);
-        let request = proto::BeatRequest { session, region: region.to_string(), healthy, caught_up, store };
+        let (region, version) = (region.to_string(), common::version::NEWEST);
+        let request = proto::BeatRequest { session, region, healthy, caught_up, store, version };
         let send = |mut voter: OwnershipClient<Channel>| {
             let request = request.clone();
             async move { voter.beat(request).await }

@@ -13,7 +13,7 @@ pub use heartbeat::{HeartbeatError, HeartbeatReply};
 pub use view::RegistryView;
 
 pub use crate::liveness::HeartbeatReport;
-pub use crate::state::{RegionRecord, RegionState, SessionRecord, ShowRecord, TicketKey};
+pub use crate::state::{PlatformRecord, RegionRecord, RegionState, SessionRecord, ShowRecord, TicketKey};
 pub use crate::supervisor::StorePosition;
 
 use std::future::Future;
@@ -66,6 +66,10 @@ pub struct Refused {
 
 impl From<Status> for Refused {
     fn from(status: Status) -> Self {
+        if status.code() == Code::Unimplemented {
+            let reason = "a voter runs an older release, which lacks this command; upgrade the voters first";
+            return Self { code: crate::upgrade::OUTDATED.to_owned(), reason: reason.to_owned() };
+        }
         let code = status.metadata().get(REFUSAL).and_then(|code| code.to_str().ok());
         Self { code: code.unwrap_or_default().to_owned(), reason: status.message().to_owned() }
     }
@@ -120,6 +124,7 @@ impl RegistryClient {
             ticket_keys,
             // The same for all retries of this call, so that a delayed one does not open a second session.
             attempt: format!("{:032x}", rand::random::<u128>()),
+            version: common::version::NEWEST,
         };
         let open = |mut voter: GrpcClient<Channel>| {
             let request = request.clone();

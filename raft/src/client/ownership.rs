@@ -129,6 +129,12 @@ impl RegistryClient {
         self.change_voter(voter, true).await
     }
 
+    /// Raises the platform version to the newest one of this program. Refused while a process does not support it.
+    pub async fn finish_upgrade(&self) -> Result<proto::StatusReply, RegistryError> {
+        let request = || proto::FinishUpgradeRequest { version: common::version::NEWEST };
+        self.send_command(|mut voter| async move { voter.finish_upgrade(request()).await }).await
+    }
+
     async fn change_voter(&self, voter: u64, remove: bool) -> Result<proto::StatusReply, RegistryError> {
         let request = || proto::ChangeVoterRequest { voter, remove };
         self.send_command(|mut client| async move { client.change_voter(request()).await }).await

@@ -11,10 +11,14 @@ use std::time::{Duration, Instant};
 use common::{RegionName, ShowId};
 use tokio::sync::watch;
 
-use crate::state::{Change, RegionRecord, SessionRecord, ShowCounts, ShowRecord, ShowTable, at_risk};
+use crate::state::{
+    Change, PlatformRecord, RegionRecord, ReplicaCounts, SessionRecord, ShowCounts, ShowRecord, ShowTable,
+    at_risk,
+};
 
 #[derive(Default)]
 struct Known {
+    platform: PlatformRecord,
     shows: ShowTable,
     regions: BTreeMap<RegionName, RegionRecord>,
     sessions: BTreeMap<u64, SessionRecord>,
@@ -67,6 +71,22 @@ impl RegistryView {
         if newer {
             self.notify();
         }
+    }
+
+    /// The platform version in force, as last received; 1 before the first contact. It is never too high.
+    pub fn version(&self) -> u32 {
+        self.read().platform.version
+    }
+
+    /// Records a platform version from another source, if it is higher.
+    pub fn note_version(&self, version: u32) {
+        let mut known = self.write();
+        known.platform.version = known.platform.version.max(version);
+    }
+
+    /// Scans all shows.
+    pub fn replica_counts(&self, region: &RegionName) -> ReplicaCounts {
+        self.read().shows.replica_counts(region)
     }
 
     pub fn sessions(&self) -> Vec<SessionRecord> {
@@ -162,6 +182,9 @@ impl RegistryView {
         {
             let mut known = self.write();
             match change {
+                // From a voter that is behind the one followed before.
+                Change::Platform(platform) if platform.version < known.platform.version => {}
+                Change::Platform(platform) => known.platform = platform,
                 Change::Region(region) => {
                     known.regions.insert(region.name.clone(), region);
                 }

@@ -6,7 +6,7 @@
 use common::{RegionName, ShowId};
 use serde::{Deserialize, Serialize};
 
-use super::record::{RegionRecord, ShowRecord, TicketKey};
+use super::record::{PlatformRecord, RegionRecord, ShowRecord, TicketKey};
 
 /// The version of the log's format. It is raised when an old voter could not apply a new entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -15,7 +15,7 @@ pub struct Format(u16);
 
 impl Format {
     /// The highest version that this build can read.
-    pub const CURRENT: Self = Self(5);
+    pub const CURRENT: Self = Self(6);
 }
 
 impl From<Format> for u16 {
@@ -130,6 +130,10 @@ pub enum Command {
         region: RegionName,
         if_epoch: u64,
     },
+    /// Raises the platform version; a lower one has no effect. Voters of older versions cannot read the log from here on.
+    RaiseVersion {
+        version: u32,
+    },
     /// Commands that share one entry. They are applied in order, and each has its own result.
     Batch(Vec<Command>),
 }
@@ -158,6 +162,7 @@ impl Command {
             Self::CloseSession { .. } | Self::Relocate { .. } => 3,
             Self::Rejoin { .. } => 4,
             Self::GiveUp { .. } => 5,
+            Self::RaiseVersion { .. } => 6,
             Self::Batch(commands) => commands.iter().map(Self::format).max().unwrap_or(1),
             _ => 2,
         }
@@ -186,6 +191,7 @@ pub enum Answer {
         no: u64,
     },
     Show(ShowRecord),
+    Platform(PlatformRecord),
     /// The region's new record, and the number of shows that got a new epoch.
     Region {
         region: RegionRecord,

@@ -7,6 +7,7 @@
 mod command;
 mod giving_up;
 mod ownership;
+mod platform;
 mod record;
 mod shows;
 mod snapshot;
@@ -14,8 +15,8 @@ mod snapshot;
 pub use command::{Answer, Command, Format, OpenSession, Proposal, Refusal};
 pub use giving_up::at_risk;
 pub(crate) use ownership::preference;
-pub use record::{Change, RegionRecord, RegionState, SessionRecord, ShowRecord, TicketKey};
-pub use shows::ShowCounts;
+pub use record::{Change, PlatformRecord, RegionRecord, RegionState, SessionRecord, ShowRecord, TicketKey};
+pub use shows::{ReplicaCounts, ShowCounts};
 pub use shows::{ShowTable, TooManyRegions};
 pub use snapshot::BadSnapshot;
 
@@ -35,6 +36,7 @@ struct Session {
 /// The registry's whole state.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Registry {
+    platform: PlatformRecord,
     regions: BTreeMap<RegionName, RegionRecord>,
     sessions: BTreeMap<u64, Session>,
     /// The highest session number ever allocated. Numbers of closed sessions are not reused.
@@ -66,6 +68,7 @@ impl Registry {
             Command::Relocate { show, to, if_epoch } => self.relocate(*show, to, *if_epoch, changes),
             Command::GiveUp { region, at_risk } => self.give_up(region, *at_risk, changes),
             Command::Rejoin { show, region, if_epoch } => self.rejoin(*show, region, *if_epoch, changes),
+            Command::RaiseVersion { version } => self.raise_version(*version, changes),
             Command::Batch(commands) => {
                 Answer::Batch(commands.iter().map(|c| self.apply(index, c, changes)).collect())
             }

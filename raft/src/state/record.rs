@@ -103,9 +103,24 @@ impl RegionRecord {
     }
 }
 
+/// What applies to the platform as a whole.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct PlatformRecord {
+    /// The [version](common::version) in force. It never decreases.
+    pub version: u32,
+}
+
+impl Default for PlatformRecord {
+    /// A registry whose log does not name a version was founded at version 1.
+    fn default() -> Self {
+        Self { version: 1 }
+    }
+}
+
 /// A change that an applied command has made.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Change {
+    Platform(PlatformRecord),
     Region(RegionRecord),
     Session(SessionRecord),
     SessionClosed(u64),

@@ -27,6 +27,15 @@ pub struct ShowCounts {
     pub elsewhere: usize,
 }
 
+/// The number of shows whose journals a region stores.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct ReplicaCounts {
+    /// Shows with the region in their replica set or their prior set.
+    pub replicated: usize,
+    /// Those of them that have no majority without the region.
+    pub dependent: usize,
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Row {
     pub epoch: u64,
@@ -96,6 +105,22 @@ impl ShowTable {
             counts[usize::from(row.home)].elsewhere += usize::from(row.home != row.owner);
         }
         self.names.iter().cloned().zip(counts).collect()
+    }
+
+    pub fn replica_counts(&self, region: &RegionName) -> ReplicaCounts {
+        let mut counts = ReplicaCounts::default();
+        let Some(name) = self.names.iter().position(|name| name == region) else { return counts };
+        let size_with_region = |set: u16| {
+            let set = self.sets.get(usize::from(set))?;
+            set.iter().any(|held| usize::from(*held) == name).then_some(set.len())
+        };
+        for row in self.rows.values() {
+            if let Some(size) = [row.replicas, row.prior].into_iter().filter_map(size_with_region).min() {
+                counts.replicated += 1;
+                counts.dependent += usize::from(size < 3);
+            }
+        }
+        counts
     }
 
     fn select(&self, wanted: impl Fn(Row) -> bool) -> Vec<ShowId> {

@@ -9,13 +9,16 @@ use std::collections::BTreeMap;
 use common::{RegionName, ShowId};
 use serde::{Deserialize, Serialize};
 
-use super::record::RegionRecord;
+use super::record::{PlatformRecord, RegionRecord};
 use super::shows::{NO_REGIONS, Row, ShowTable};
 use super::{Registry, Session};
 
 const MAGIC: &[u8; 4] = b"MQRG";
 /// Rows of version 1 lack the last two bytes, the former replicas.
-const VERSION: u16 = 2;
+const VERSION: u16 = 3;
+/// Written at platform version 1, whose voters read no later one. They would ignore `platform` in the head, so they must
+/// reject the snapshots that have it.
+const VERSION_WITHOUT_PLATFORM: u16 = 2;
 const ROW_BYTES: usize = 16 + 8 + 1 + 1 + 2 + 2 + 2;
 
 /// The bytes are not a snapshot that this build can read.
@@ -32,6 +35,8 @@ struct Head {
     sets: Vec<Vec<u8>>,
     #[serde(default)]
     placed: Vec<ShowId>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    platform: Option<PlatformRecord>,
 }
 
 impl Registry {
@@ -43,11 +48,13 @@ impl Registry {
             names: self.shows.names.clone(),
             sets: self.shows.sets.clone(),
             placed: self.pinned.iter().copied().collect(),
+            platform: (self.platform.version > 1).then(|| self.platform.clone()),
         };
+        let version = if head.platform.is_some() { VERSION } else { VERSION_WITHOUT_PLATFORM };
         let head = serde_json::to_vec(&head).expect("plain structs can be serialized");
         let mut bytes = Vec::with_capacity(18 + head.len() + self.shows.rows.len() * ROW_BYTES);
         bytes.extend_from_slice(MAGIC);
-        bytes.extend_from_slice(&VERSION.to_le_bytes());
+        bytes.extend_from_slice(&version.to_le_bytes());
         let head_len = u32::try_from(head.len()).expect("regions and sessions take far less than 4 GiB");
         bytes.extend_from_slice(&head_len.to_le_bytes());
         bytes.extend_from_slice(&head);
@@ -100,6 +107,7 @@ impl Registry {
         // Collecting sorted rows builds the map with full nodes and without splits.
         shows.rows = rows.into_iter().collect();
         Ok(Self {
+            platform: head.platform.unwrap_or_default(),
             regions: head.regions.into_iter().map(|r| (r.name.clone(), r)).collect(),
             sessions: head.sessions.into_iter().map(|s| (s.record.no, s)).collect(),
             last_session: head.last_session,

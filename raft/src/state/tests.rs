@@ -471,3 +471,18 @@ fn giving_up_the_only_complete_replica_puts_the_show_at_risk() {
     assert_eq!(give_up(&mut registry, 16, "us"), (0, 1));
     assert_eq!(registry.show(alone).unwrap().replicas, [region("us")]);
 }
+
+#[test]
+fn snapshots_keep_the_previous_format_until_the_version_rises() {
+    let mut registry = Registry::default();
+    apply(&mut registry, 1, &open("eu", "http://eu", "a"));
+    let before = registry.to_bytes();
+    assert_eq!(before[4..6], [2, 0]);
+    assert!(!String::from_utf8_lossy(&before).contains("platform"));
+
+    assert_eq!(apply(&mut registry, 2, &Command::RaiseVersion { version: 2 }).1.len(), 1);
+    assert!(apply(&mut registry, 3, &Command::RaiseVersion { version: 1 }).1.is_empty());
+    let after = registry.to_bytes();
+    assert_eq!(after[4..6], [3, 0]);
+    assert_eq!(Registry::from_bytes(&after).unwrap().platform().version, 2);
+}

@@ -14,7 +14,7 @@ use tokio::sync::broadcast;
 use super::blocking;
 use super::snapshots::SnapshotStore;
 use super::unflushed::FlushProgress;
-use crate::state::{Answer, Change, RegionRecord, Registry, SessionRecord};
+use crate::state::{Answer, Change, PlatformRecord, RegionRecord, Registry, SessionRecord};
 use crate::types::{
     Entry, LogId, Membership, Snapshot, SnapshotMeta, StorageError, StorageIoError, TypeConfig,
 };
@@ -49,6 +49,7 @@ pub enum Published {
 /// The start of a watch: regions and sessions at `index`, and a subscription to all later changes.
 pub struct WatchStart {
     pub index: u64,
+    pub platform: PlatformRecord,
     pub regions: Vec<RegionRecord>,
     pub sessions: Vec<SessionRecord>,
     pub published: broadcast::Receiver<Published>,
@@ -87,6 +88,7 @@ impl SharedRegistry {
         let applied = self.read();
         WatchStart {
             index: applied.index(),
+            platform: applied.registry.platform().clone(),
             regions: applied.registry.regions().cloned().collect(),
             sessions: applied.registry.sessions().cloned().collect(),
             published: self.published.subscribe(),

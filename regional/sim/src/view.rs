@@ -19,6 +19,7 @@ impl View {
     pub fn follow(&mut self, changes: &[Change], upto: usize, names: &Names) {
         for change in changes.get(self.cursor..upto).unwrap_or_default() {
             match change {
+                Change::Platform(_) => {}
                 Change::Region(region) => {
                     if let Some(no) = names.region(&region.name) {
                         self.states.insert(no, region.state);

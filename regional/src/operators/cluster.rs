@@ -19,6 +19,8 @@ pub struct Cluster {
 
 #[derive(Debug, Serialize, ToSchema)]
 pub struct RegistryView {
+    /// The version in force. It rises when an operator finishes an upgrade.
+    platform_version: u32,
     /// The region of the leader. `null` if there is no leader.
     leader: Option<String>,
     /// Increases with every election.
@@ -74,6 +76,7 @@ pub fn registry_view(status: &StatusReply) -> RegistryView {
         state: member.state.as_str().into(),
     });
     RegistryView {
+        platform_version: common::version::announced(status.platform_version),
         leader: Some(status.leader.clone()).filter(|leader| !leader.is_empty()),
         term: status.term,
         last_log_index: status.last_log_index,
@@ -96,6 +99,10 @@ struct RegionHealth {
     /// For how many seconds the region has been healthy without interruption and its journals complete.
     /// `null` if it is not.
     well_for_ms: Option<u64>,
+    /// The number of shows whose journals the region replicates.
+    shows_replicated: usize,
+    /// The number of shows that have no majority of replicas without this region.
+    shows_dependent: usize,
     processes: Vec<Process>,
 }
 
@@ -133,7 +140,10 @@ pub async fn cluster(State(app): State<App>) -> Result<Json<Cluster>, Problem> {
     let regions = known.iter().map(|region| {
         let region_health =
             status.region_health.iter().find(|region_health| region_health.region == region.name.as_str());
+        let counts = app.view.replica_counts(&region.name);
         RegionHealth {
+            shows_replicated: counts.replicated,
+            shows_dependent: counts.dependent,
             well: region_health.map(|region_health| region_health.well).filter(|_| leads),
             well_for_ms: region_health.and_then(|region_health| region_health.well_for_ms).filter(|_| leads),
             processes: processes(&region.name),

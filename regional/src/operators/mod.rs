@@ -5,6 +5,7 @@
 //! result is already in place succeeds without a change.
 
 mod cluster;
+mod platform;
 mod shows;
 mod voters;
 
@@ -40,6 +41,7 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/regions/{name}/undrain", Permission::Role("region", "drain")),
     ("POST", "/v1/regions/{name}/restored", Permission::Role("region", "restore")),
     ("POST", "/v1/regions/{name}/give-up", Permission::Role("region", "give_up")),
+    ("POST", "/v1/cluster/finish-upgrade", Permission::Role("voter", "write")),
     ("PUT", "/v1/voters/{id}", Permission::Role("voter", "write")),
     ("DELETE", "/v1/voters/{id}", Permission::Role("voter", "write")),
     ("GET", "/v1/shows/{id}/ownership", Permission::Role("ownership", "read")),
@@ -49,6 +51,7 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
 pub fn routes() -> OpenApiRouter<App> {
     OpenApiRouter::new()
         .routes(routes!(cluster::cluster))
+        .routes(routes!(platform::finish_upgrade))
         .routes(routes!(drain))
         .routes(routes!(undrain))
         .routes(routes!(restored))
@@ -120,7 +123,8 @@ impl RegionView {
     params(("name" = String, Path)),
     responses(
         (status = 202, description = "The region is draining", body = RegionView),
-        (status = 409, description = "`last-region`: no other region is up; `region-not-up`: the region is down",
+        (status = 409, description = "`last-region`: no other region is up; `region-not-up`: the region is down; \
+                                      `another-region-drains`",
          body = ProblemDetails, content_type = "application/problem+json"),
     )
 )]
@@ -329,6 +333,8 @@ fn refused(error: RegistryError) -> Problem {
                 "voter-has-data" => "voter-has-data",
                 "voter-leads" => "voter-leads",
                 "too-few-voters" => "too-few-voters",
+                "another-region-drains" => "another-region-drains",
+                "outdated-process" => "outdated-process",
                 _ => "refused",
             };
             Problem::conflict(code, refused.reason)

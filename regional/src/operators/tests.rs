@@ -26,6 +26,8 @@ fn the_registrys_refusals_are_conflicts_under_its_own_codes() {
         "voter-has-data",
         "voter-leads",
         "too-few-voters",
+        "outdated-process",
+        "another-region-drains",
     ] {
         assert_eq!(problem(code), (409, code.to_owned()));
     }

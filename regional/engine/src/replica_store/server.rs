@@ -9,6 +9,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use common::tls::{Caller, Tls, address, names};
+use common::version::{NEWEST, OLDEST};
 use common::{RegionName, ShowId};
 use deadpool_postgres::Pool;
 use futures::stream::FuturesUnordered;
@@ -177,8 +178,8 @@ impl Service {
     ) -> Result<Hello, Status> {
         let hello = hello.ok_or(());
         let hello = hello.map_err(|()| self.refuse(address, "hello", "the first message must be a hello"))?;
-        if hello.version != wire::VERSION {
-            let why = format!("version {} is not supported, only {}", hello.version, wire::VERSION);
+        if !wire::shares_version(&hello) {
+            let why = format!("version {} is not supported, only {OLDEST} to {NEWEST}", hello.version);
             return Err(self.refuse(address, "version", &why));
         }
         let hello: Hello =

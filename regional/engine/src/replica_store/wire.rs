@@ -4,6 +4,7 @@
 //! and never repaired.
 
 use bytes::Bytes;
+use common::version::{NEWEST, OLDEST};
 use common::{RegionName, ShowId};
 use jiff::Timestamp;
 use replication::{Ballot, Unable};
@@ -12,9 +13,6 @@ use uuid::Uuid;
 use super::{Answer, Append, Entry, Head, Mark, Payload, Reply, Request, proto};
 use crate::journal::{End, Hash};
 use crate::session::guard::StoreMark;
-
-/// The version of the messages that this program supports.
-pub const VERSION: u32 = 1;
 
 /// Receivers reject longer messages. Senders stay below [`MESSAGE_BYTES_AIM`] unless a single entry is longer.
 pub const MESSAGE_BYTES_MAX: usize = 32 << 20;
@@ -103,11 +101,16 @@ impl From<ReportedPosition> for proto::StoreMark {
     }
 }
 
+/// Whether the sender and this program support a common version.
+pub fn shares_version(hello: &proto::Hello) -> bool {
+    hello.version <= NEWEST && hello.newest_version.max(hello.version) >= OLDEST
+}
+
 impl TryFrom<proto::Hello> for Hello {
     type Error = BadMessage;
 
     fn try_from(hello: proto::Hello) -> Read<Self> {
-        if hello.version != VERSION {
+        if !shares_version(&hello) {
             return Err(BadMessage("the version of the messages is not supported"));
         }
         let region = |name: &str| name.parse().map_err(|_| BadMessage("a region's name is invalid"));
@@ -123,7 +126,14 @@ impl TryFrom<proto::Hello> for Hello {
 impl From<Hello> for proto::Hello {
     fn from(Hello { from, to, session, known_position }: Hello) -> Self {
         let [from, to] = [from, to].map(|region| region.to_string());
-        Self { version: VERSION, from, to, session, known_position: known_position.map(Into::into) }
+        Self {
+            version: OLDEST,
+            newest_version: NEWEST,
+            from,
+            to,
+            session,
+            known_position: known_position.map(Into::into),
+        }
     }
 }
 

@@ -100,7 +100,14 @@ fn a_hello_of_another_version_is_refused() {
     let hello = Hello { from: region("eu"), to: region("us"), session: 5, known_position };
     let message = proto::Hello::from(hello.clone());
     assert_eq!(Hello::try_from(message.clone()), Ok(hello));
-    assert!(Hello::try_from(proto::Hello { version: wire::VERSION + 1, ..message.clone() }).is_err());
+    assert_eq!(message.version, 1, "the previous release accepts no other value");
+    let newest = common::version::NEWEST;
+    for (version, newest_version, is_accepted) in
+        [(1, 0, true), (newest, newest + 1, true), (newest + 1, newest + 2, false), (0, 0, false)]
+    {
+        let read = Hello::try_from(proto::Hello { version, newest_version, ..message.clone() });
+        assert_eq!(read.is_ok(), is_accepted, "{version} to {newest_version}");
+    }
     assert!(Hello::try_from(proto::Hello { from: "E U".into(), ..message }).is_err());
 }
 
