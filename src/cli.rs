@@ -126,6 +126,9 @@ pub struct Up {
     /// Names of the regions [default: those that the data folder was created with, else eu,us,ap]
     #[arg(long, value_delimiter = ',', value_name = "NAMES")]
     pub regions: Vec<RegionName>,
+    /// Further regions that `marquee ctl start` can start later
+    #[arg(long, value_delimiter = ',', value_name = "NAMES")]
+    pub spare_regions: Vec<RegionName>,
     /// Folder for data, logs and run.json
     #[arg(long, value_name = "DIR", default_value = ".marquee", env = "MARQUEE_DATA")]
     pub data: PathBuf,
@@ -223,6 +226,31 @@ pub enum CtlCommand {
     AddVoter { id: u64 },
     /// Remove a voter, for example of a region that leaves the platform
     RemoveVoter { id: u64 },
+    /// Add a region whose services run, or replace the addresses of a region
+    AddRegion {
+        region: RegionName,
+        /// Where gateways reach the region's service
+        regional_url: String,
+        /// Where clients reach the region's gateway
+        #[arg(long, value_name = "URL")]
+        gateway_url: String,
+        /// The name that customers see [default: the region's name]
+        #[arg(long, value_name = "NAME")]
+        display_name: Option<String>,
+        #[arg(long, value_name = "DEGREES", allow_negative_numbers = true, requires = "longitude")]
+        latitude: Option<f64>,
+        #[arg(long, value_name = "DEGREES", allow_negative_numbers = true, requires = "latitude")]
+        longitude: Option<f64>,
+    },
+    /// Remove a drained region for good, and wait until it can be switched off
+    RemoveRegion {
+        region: RegionName,
+        /// Accept that its cinemas and halls leave with it; other regions continue to sell their shows
+        #[arg(long)]
+        abandon_cinemas: bool,
+    },
+    /// Stop a removed region of `marquee up`, and do not start it again
+    Retire { region: RegionName },
     /// Declare that a region's Postgres was restored from a backup, so that its journals recover from other regions
     Restored { region: RegionName },
     /// Give up a region that is down, so that the remaining regions can sell without a majority of the former set

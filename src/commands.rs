@@ -77,6 +77,7 @@ async fn run_platform(up: Up) -> anyhow::Result<()> {
     let options = Options {
         stripe: stripe_config(&up)?,
         regions: up.regions,
+        spare_regions: up.spare_regions,
         data: up.data,
         port_base: up.port_base,
         demo: !up.empty,
@@ -128,12 +129,15 @@ async fn run_ctl(ctl: Ctl) -> anyhow::Result<()> {
         CtlCommand::Start(target) => {
             ("started", local()?.start(&target.place, target.service.as_deref()).await?)
         }
+        CtlCommand::Retire { region } => ("retired", local()?.retire(region.as_str()).await?),
         CtlCommand::DemoOutage { region, end: false } => return outage::begin(&ctl.data, region).await,
         CtlCommand::DemoOutage { region, end: true } => return outage::end(&ctl.data, region).await,
         CtlCommand::Move { .. }
         | CtlCommand::Drain { .. }
         | CtlCommand::ReadyToLose { .. }
         | CtlCommand::FinishUpgrade
+        | CtlCommand::AddRegion { .. }
+        | CtlCommand::RemoveRegion { .. }
         | CtlCommand::Undrain { .. }
         | CtlCommand::Restored { .. }
         | CtlCommand::GiveUp { .. }

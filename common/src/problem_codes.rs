@@ -519,10 +519,22 @@ pub const ALL: &[ProblemCode] = &[
         "Read the state of the cluster, then decide whether the command is still wanted.",
     ),
     ProblemCode::new(
+        "region-has-cinemas",
+        &[409],
+        "The region is the home of shows. Their cinemas and halls exist only in this region's database.",
+        "Create the cinemas in another region, and repeat the request with `abandon_cinemas`.",
+    ),
+    ProblemCode::new(
         "region-not-down",
         &[409],
         "The command applies only to a region that is down.",
         "Wait until the registry lists the region as down.",
+    ),
+    ProblemCode::new(
+        "region-not-drained",
+        &[409],
+        "The region is up and may own shows.",
+        "Drain the region before you remove it.",
     ),
     ProblemCode::new(
         "region-not-up",
@@ -531,10 +543,22 @@ pub const ALL: &[ProblemCode] = &[
         "Choose a region that is up.",
     ),
     ProblemCode::new(
+        "region-removed",
+        &[409],
+        "The region was removed from the platform, or is being removed.",
+        "To cancel a removal that is not complete, add the region again. A new region needs a new name.",
+    ),
+    ProblemCode::new(
         "region-unavailable",
         &[503],
         "The region that has the data cannot be reached. Nothing was done.",
         "Repeat the request after `Retry-After` seconds.",
+    ),
+    ProblemCode::new(
+        "region-unreachable",
+        &[409],
+        "The region has no healthy process, or another region cannot connect to it.",
+        "Start its services, check the address that `detail` names, and repeat the request.",
     ),
     ProblemCode::new(
         "registry-unavailable",
@@ -603,6 +627,12 @@ pub const ALL: &[ProblemCode] = &[
         &[503],
         "The service has just started and has not loaded its signing keys yet.",
         "Repeat the request after `Retry-After` seconds.",
+    ),
+    ProblemCode::new(
+        "too-few-regions",
+        &[409],
+        "Fewer than two regions that are up would remain.",
+        "Add a region first, or wait until the others are up.",
     ),
     ProblemCode::new(
         "too-few-voters",
@@ -689,6 +719,12 @@ pub const ALL: &[ProblemCode] = &[
         &[415],
         "The call does not accept this content type.",
         "Send the content type that the API document lists, usually `application/json`.",
+    ),
+    ProblemCode::new(
+        "upgrade-not-finished",
+        &[409],
+        "The request needs a feature of the new release, and the platform can still return to the previous one.",
+        "Repeat the request after an operator has run `marquee ctl finish-upgrade`.",
     ),
     ProblemCode::new(
         "upstream-broken",

@@ -2,6 +2,7 @@
 
 use std::fmt;
 use std::str::FromStr;
+use std::sync::Arc;
 
 use serde::{Deserialize, Deserializer, Serialize};
 use sha2::{Digest, Sha256};
@@ -10,6 +11,9 @@ use sha2::{Digest, Sha256};
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize)]
 #[serde(transparent)]
 pub struct RegionName(String);
+
+/// Returns the regions that are known at the time of the call.
+pub type KnownRegions = Arc<dyn Fn() -> Vec<RegionName> + Send + Sync>;
 
 #[derive(Debug, thiserror::Error)]
 #[error("a region's name is 1 to 16 characters of a-z, 0-9 and '-', starting with a letter")]

@@ -1,11 +1,10 @@
 //! Response headers for browsers: CORS, and the security headers of every response.
 
-use std::collections::BTreeSet;
-
 use common::http::{REGION, REQUEST_ID};
 use http::{HeaderMap, HeaderName, HeaderValue, Method, Uri, header};
 use tower_http::cors::{AllowOrigin, CorsLayer};
 
+use crate::app::App;
 use crate::config::Config;
 
 /// How long browsers may cache the answer to a preflight request.
@@ -17,16 +16,18 @@ const PAGE_POLICY: &str = "default-src 'self'; style-src 'self' 'unsafe-inline';
 const DATA_POLICY: &str = "default-src 'none'; frame-ancestors 'none'";
 
 /// The outermost layer of the public API. `None`: pages of other origins may not call the gateway.
-pub fn cors(config: &Config) -> anyhow::Result<Option<CorsLayer>> {
-    let allowed = allowed_origins(config);
-    if allowed.is_empty() {
-        return Ok(None);
+pub fn cors(config: &Config, app: App) -> Option<CorsLayer> {
+    let allowed = config.cors.allowed_origins.clone();
+    if allowed.is_empty() && other_gateways(&app).next().is_none() {
+        return None;
     }
-    let origins = if allowed.contains("*") {
+    let origins = if allowed.iter().any(|origin| origin == "*") {
         AllowOrigin::any()
     } else {
-        let origins: Result<Vec<HeaderValue>, _> = allowed.iter().map(|origin| origin.parse()).collect();
-        AllowOrigin::list(origins?)
+        AllowOrigin::predicate(move |given, _| {
+            allowed.iter().any(|origin| given == origin.as_str())
+                || other_gateways(&app).any(|origin| given == origin.as_str())
+        })
     };
     let name = HeaderName::from_static;
     // Credentials stay disallowed: there are no cookies, and pages send their token explicitly.
@@ -57,19 +58,14 @@ pub fn cors(config: &Config) -> anyhow::Result<Option<CorsLayer>> {
             REQUEST_ID,
         ])
         .max_age(std::time::Duration::from_secs(MAX_AGE_SECS));
-    Ok(Some(layer))
+    Some(layer)
 }
 
-/// The configured origins and those of the other regions' gateways, whose operator pages call this one when their own
-/// gateway fails.
-fn allowed_origins(config: &Config) -> BTreeSet<String> {
-    let gateway = |own: bool| {
-        let regions = config.regions.iter().filter(move |region| (region.name == config.region) == own);
-        regions.filter_map(|region| origin(&region.gateway_url))
-    };
-    let own: BTreeSet<String> = gateway(true).collect();
-    let others = gateway(false).filter(|origin| !own.contains(origin));
-    config.cors.allowed_origins.iter().cloned().chain(others).collect()
+/// The origins of the other regions' gateways, whose operator pages call this one when their own gateway fails.
+fn other_gateways(app: &App) -> impl Iterator<Item = String> {
+    let own = origin(&app.directory.own_region().gateway_url);
+    let all = app.directory.regions().filter_map(|region| origin(&region.gateway_url));
+    all.filter(move |other| Some(other) != own.as_ref())
 }
 
 /// The scheme, host and port of a URL.

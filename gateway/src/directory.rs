@@ -5,8 +5,8 @@
 //! keeps leading the show. That is an optimisation: the journal stays correct whichever process gets a request.
 
 use std::collections::HashMap;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
 use anyhow::Context;
@@ -16,12 +16,14 @@ use common::http::REGION;
 use common::rendezvous::{score, seed};
 use common::timeouts::AdaptiveTimeout;
 use common::{Problem, RegionName, ShowId};
+use futures::StreamExt;
+use futures::stream::FuturesUnordered;
 use http::uri::PathAndQuery;
 use http::{HeaderMap, Method};
-use raft::client::RegionState;
+use raft::client::{PlatformRecord, RegionAddress, RegionState};
 use tokio_util::sync::CancellationToken;
 
-use crate::config::Config;
+use crate::config::{Config, RegionConfig};
 use crate::geolocation::Point;
 use crate::ownership::Ownership;
 use crate::upstream::{CallError, Capacity, Client, OutgoingRequest, Upstream};
@@ -36,6 +38,8 @@ const FAILED_PROBES_TO_BE_DOWN: u64 = 2;
 /// The pause after a change of the registry's copy. A snapshot of a million shows is a million changes, none of which
 /// matters here: only the processes and the states of the regions do.
 const FOLLOW_PAUSE: Duration = Duration::from_millis(20);
+/// How often regions can be added, or get new addresses, during the life of this process.
+const SPARE_SLOTS: usize = 256;
 
 pub struct Region {
     pub name: RegionName,
@@ -50,9 +54,34 @@ pub struct Region {
     round_trip_us: AtomicU64,
     /// Whether the registry lists the region as down or draining.
     withdrawn: AtomicBool,
+    /// Whether the region was removed, or has a newer entry.
+    retired: AtomicBool,
+    tag: [u8; 2],
+    config: RegionConfig,
 }
 
 impl Region {
+    fn new(region: &RegionConfig, capacity: Capacity) -> anyhow::Result<Self> {
+        Ok(Self {
+            name: region.name.clone(),
+            display_name: region.display_name.clone(),
+            gateway_url: region.gateway_url.clone(),
+            location: region.location(),
+            upstream: Upstream::new(Some(region.name.clone()), &region.regional_url, capacity)?.into(),
+            up: AtomicBool::new(false),
+            failed_probes: AtomicU64::new(0),
+            round_trip_us: AtomicU64::new(0),
+            withdrawn: AtomicBool::new(false),
+            retired: AtomicBool::new(false),
+            tag: region.name.tag(),
+            config: region.clone(),
+        })
+    }
+
+    fn is_retired(&self) -> bool {
+        self.retired.load(Ordering::Acquire)
+    }
+
     pub fn is_up(&self) -> bool {
         self.up.load(Ordering::Relaxed)
     }
@@ -98,9 +127,9 @@ type Processes = HashMap<RegionName, Vec<(u64, Arc<Upstream>)>>;
 
 pub struct Directory {
     pub global: Arc<Upstream>,
-    regions: Vec<Region>,
+    /// The configured regions, then those from the registry. Slots are never emptied, so requests borrow them without a lock.
+    slots: Vec<OnceLock<Region>>,
     own: usize,
-    by_tag: HashMap<[u8; 2], usize>,
     processes: ArcSwap<Processes>,
     capacity: Capacity,
 }
@@ -111,42 +140,32 @@ impl Directory {
             requests: config.upstream.max_in_flight,
             workers: workers::count(config.server.workers),
         };
-        let mut regions = Vec::new();
+        let mut slots = Vec::new();
         for region in &config.regions {
-            regions.push(Region {
-                name: region.name.clone(),
-                display_name: region.display_name.clone(),
-                gateway_url: region.gateway_url.clone(),
-                location: region.location(),
-                upstream: Upstream::new(Some(region.name.clone()), &region.regional_url, capacity)?.into(),
-                up: AtomicBool::new(false),
-                failed_probes: AtomicU64::new(0),
-                round_trip_us: AtomicU64::new(0),
-                withdrawn: AtomicBool::new(false),
-            });
+            slots.push(OnceLock::from(Region::new(region, capacity)?));
         }
-        let own = regions.iter().position(|r| r.name == config.region);
+        slots.resize_with(config.regions.len() + SPARE_SLOTS, OnceLock::new);
+        let own = config.regions.iter().position(|r| r.name == config.region);
         let own = own.context("`regions` does not contain the gateway's own region")?;
-        let by_tag = regions.iter().enumerate().map(|(i, r)| (r.name.tag(), i)).collect();
         let global = Upstream::new(None, &config.global_url, capacity)?.into();
-        Ok(Self { global, regions, own, by_tag, processes: ArcSwap::default(), capacity })
+        Ok(Self { global, slots, own, processes: ArcSwap::default(), capacity })
     }
 
-    pub fn regions(&self) -> &[Region] {
-        &self.regions
+    pub fn regions(&self) -> impl Iterator<Item = &Region> {
+        self.slots.iter().map_while(OnceLock::get).filter(|region| !region.is_retired())
     }
 
     pub fn own_region(&self) -> &Region {
-        &self.regions[self.own]
+        self.slots[self.own].get().expect("`new` fills the slots of the configured regions")
     }
 
     pub fn by_name(&self, name: &str) -> Option<&Region> {
-        self.regions.iter().find(|r| r.name.as_str() == name)
+        self.regions().find(|r| r.name.as_str() == name)
     }
 
     /// `tag` is the part of an id that identifies its home region.
     pub fn by_tag(&self, tag: [u8; 2]) -> Option<&Region> {
-        self.by_tag.get(&tag).map(|i| &self.regions[*i])
+        self.regions().find(|region| region.tag == tag)
     }
 
     /// The region that the caller requests with `X-Region`: 422 `unknown-region` if it does not exist.
@@ -174,15 +193,22 @@ impl Directory {
     /// Updates the processes and the state of each region whenever the registry's copy changes, until `stop`.
     pub async fn follow(&self, ownership: &Ownership, stop: CancellationToken) {
         let mut changes = ownership.changes();
-        let mut known = Vec::new();
+        let (mut known, mut known_platform) = (Vec::<(RegionName, String)>::new(), PlatformRecord::default());
         loop {
+            let platform = ownership.platform();
+            if platform != known_platform {
+                self.set_regions(&platform);
+                // The processes of a new region have had sessions before it was added.
+                self.set_processes(&known);
+                known_platform = platform;
+            }
             let sessions: Vec<(RegionName, String)> =
                 ownership.sessions().into_iter().map(|s| (s.region, s.http_url)).collect();
             if sessions != known {
                 self.set_processes(&sessions);
                 known = sessions;
             }
-            for region in &self.regions {
+            for region in self.regions() {
                 let state = ownership.state(&region.name);
                 let withdrawn = matches!(state, Some(RegionState::Down | RegionState::Draining));
                 region.withdrawn.store(withdrawn, Ordering::Relaxed);
@@ -193,6 +219,33 @@ impl Directory {
             }
             tokio::time::sleep(FOLLOW_PAUSE).await;
         }
+    }
+
+    /// Applies the registry's additions and removals. The gateway's own region always stays as configured.
+    fn set_regions(&self, platform: &PlatformRecord) {
+        let own = &self.own_region().name;
+        for address in platform.added.iter().filter(|address| address.name != *own) {
+            if let Err(error) = self.add(&config_of(address.clone())) {
+                tracing::error!(error = format!("{error:#}"), region = %address.name, "cannot add a region");
+            }
+        }
+        for region in self.regions().filter(|r| r.name != *own && platform.removed.contains(&r.name)) {
+            region.retired.store(true, Ordering::Release);
+        }
+    }
+
+    fn add(&self, config: &RegionConfig) -> anyhow::Result<()> {
+        let old = self.by_name(config.name.as_str());
+        if old.is_some_and(|old| old.config == *config) {
+            return Ok(());
+        }
+        let region = Region::new(config, self.capacity)?;
+        let free = self.slots.iter().find(|slot| slot.get().is_none());
+        free.context("too many changes of regions; restart this gateway")?.get_or_init(|| region);
+        if let Some(old) = old {
+            old.retired.store(true, Ordering::Release);
+        }
+        Ok(())
     }
 
     fn set_processes(&self, sessions: &[(RegionName, String)]) {
@@ -224,7 +277,7 @@ impl Directory {
     pub fn close_idle_connections(&self) {
         let processes = self.processes.load();
         let registered = processes.values().flatten().map(|(_, process)| process);
-        let regions = self.regions.iter().map(|region| &region.upstream);
+        let regions = self.regions().map(|region| &region.upstream);
         for upstream in regions.chain(registered).chain([&self.global]) {
             upstream.connections.close_idle();
         }
@@ -232,12 +285,24 @@ impl Directory {
 
     /// Probes every region's service periodically, until `stop`.
     pub async fn probe(&self, client: &Client, stop: CancellationToken) {
-        let probes = self.regions.iter().map(|region| probe_region(region, client));
-        tokio::select! {
-            () = stop.cancelled() => {}
-            _ = futures::future::join_all(probes) => {}
+        let (mut probes, mut next_slot) = (FuturesUnordered::new(), 0);
+        loop {
+            while let Some(region) = self.slots.get(next_slot).and_then(OnceLock::get) {
+                probes.push(probe_region(region, client));
+                next_slot += 1;
+            }
+            tokio::select! {
+                () = stop.cancelled() => return,
+                Some(()) = probes.next() => {}
+                () = tokio::time::sleep(PROBE_INTERVAL) => {}
+            }
         }
     }
+}
+
+fn config_of(address: RegionAddress) -> RegionConfig {
+    let RegionAddress { name, display_name, gateway_url, regional_url, latitude, longitude } = address;
+    RegionConfig { name, display_name, gateway_url, regional_url, latitude, longitude }
 }
 
 /// 422 for a region that does not exist. `field` is the parameter or header that names it.
@@ -250,7 +315,7 @@ async fn probe_region(region: &Region, client: &Client) {
     let request =
         OutgoingRequest::new(Method::HEAD, PathAndQuery::from_static("/openapi.json"), HeaderMap::new());
     let timeout = AdaptiveTimeout::new(PROBE_TIMEOUT, PROBE_TIMEOUT_MAX);
-    loop {
+    while !region.is_retired() {
         let (started, limit) = (Instant::now(), timeout.current());
         let deadline = tokio::time::Instant::now() + limit;
         let response = client.probe(&region.upstream, &request, Body::empty(), deadline).await;
@@ -271,11 +336,40 @@ async fn probe_region(region: &Region, client: &Client) {
         }
         tokio::time::sleep(PROBE_INTERVAL).await;
     }
+    // A series that was never set cannot be removed.
+    let _ = client.metrics().region_up.remove_label_values(&[region.name.as_str()]);
+    let _ = client.metrics().round_trip.remove_label_values(&[region.name.as_str()]);
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn address(name: &str, url: &str) -> RegionAddress {
+        RegionAddress {
+            name: name.parse().unwrap(),
+            display_name: String::new(),
+            gateway_url: url.to_owned(),
+            regional_url: url.to_owned(),
+            latitude: None,
+            longitude: None,
+        }
+    }
+
+    #[test]
+    fn the_registry_adds_replaces_and_removes_configured_regions() {
+        let regions = ["eu", "us", "ap"].map(|name| config_of(address(name, "http://old"))).to_vec();
+        let (region, global_url) = (regions[0].name.clone(), "http://global".to_owned());
+        let directory = Directory::new(&Config { region, regions, global_url, ..Config::default() }).unwrap();
+        let added = vec![address("sa", "http://new"), address("us", "http://new")];
+        let removed = vec!["ap".parse().unwrap()];
+        let platform = PlatformRecord { added, removed, ..PlatformRecord::default() };
+        directory.set_regions(&platform);
+        let listed: Vec<_> = directory.regions().map(|r| (r.name.as_str(), r.gateway_url.as_str())).collect();
+        assert_eq!(listed, [("eu", "http://old"), ("sa", "http://new"), ("us", "http://new")]);
+        assert!(directory.by_tag(platform.added[0].name.tag()).is_some());
+        assert!(directory.by_tag(platform.removed[0].tag()).is_none());
+    }
 
     #[test]
     fn shows_are_spread_evenly_and_only_those_of_a_removed_process_move() {
@@ -297,17 +391,7 @@ mod tests {
     #[test]
     fn the_round_trip_follows_the_best_recent_probe() {
         let capacity = Capacity { requests: 1, workers: 1 };
-        let region = Region {
-            name: "eu".parse().unwrap(),
-            display_name: String::new(),
-            gateway_url: String::new(),
-            location: None,
-            upstream: Upstream::new(None, "http://a", capacity).unwrap().into(),
-            up: AtomicBool::new(false),
-            failed_probes: AtomicU64::new(0),
-            round_trip_us: AtomicU64::new(0),
-            withdrawn: AtomicBool::new(false),
-        };
+        let region = Region::new(&config_of(address("eu", "http://a")), capacity).unwrap();
         assert!(region.is_healthy() && region.round_trip().is_none());
         let ms = Duration::from_millis;
         for round_trip in [40, 10, 500, 12] {

@@ -68,15 +68,15 @@ pub fn serving<'a>(app: &'a Gateway, point: &str) -> Option<&'a Region> {
 }
 
 /// The nearest region whose location is configured, healthy or not.
-fn nearest_to(regions: &[Region], point: Point) -> Option<&Region> {
-    let distances = regions.iter().filter_map(|region| Some((region.location?.distance_km(point), region)));
+fn nearest_to<'a>(regions: impl Iterator<Item = &'a Region>, point: Point) -> Option<&'a Region> {
+    let distances = regions.filter_map(|region| Some((region.location?.distance_km(point), region)));
     distances.min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, region)| region)
 }
 
 /// The healthy region nearest to the caller where both locations are known, else nearest to this gateway by round
 /// trip. If no region is healthy, `preferred`, whose error the caller then gets.
 fn nearest_healthy<'a>(app: &'a Gateway, preferred: &'a Region, caller: Option<Point>) -> &'a Region {
-    let healthy = app.directory.regions().iter().filter(|region| region.is_healthy());
+    let healthy = app.directory.regions().filter(|region| region.is_healthy());
     let distance_km = |region: &Region| match (caller, region.location) {
         (Some(caller), Some(location)) => location.distance_km(caller),
         // A round trip of one millisecond corresponds to about a hundred kilometres of glass fibre.

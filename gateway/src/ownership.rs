@@ -2,7 +2,7 @@
 
 use common::tls::Tls;
 use common::{RegionName, ShowId};
-use raft::client::{RegionState, RegistryClient, RegistryView, SessionRecord, ShowRecord};
+use raft::client::{PlatformRecord, RegionState, RegistryClient, RegistryView, SessionRecord, ShowRecord};
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
@@ -38,6 +38,11 @@ impl Ownership {
     /// The region's state in the registry. `None`: the registry does not contain the region.
     pub fn state(&self, region: &RegionName) -> Option<RegionState> {
         self.0.regions().into_iter().find(|record| record.name == *region).map(|record| record.state)
+    }
+
+    /// Contains the regions that were added and removed.
+    pub fn platform(&self) -> PlatformRecord {
+        self.0.platform()
     }
 
     /// The regional processes that have a session in the registry.

@@ -51,7 +51,8 @@ impl PublicApi {
         let pages = Arc::new(Pages::new()?);
         let own = with_edge(own_routes(app.clone(), &pages), edge.clone())
             .layer(middleware::from_fn_with_state(pages, pages::not_found));
-        Ok(Self { app, edge, proxied, own, cors: cors(config)? })
+        let cors = cors(config, app.clone());
+        Ok(Self { app, edge, proxied, own, cors })
     }
 
     pub async fn handle(&self, request: Request, peer: SocketAddr) -> Response {

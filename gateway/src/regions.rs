@@ -94,7 +94,7 @@ pub async fn list(
     app.directory.requested_region(&headers)?;
     let paging = Paging { limit: parameters.limit, cursor: parameters.cursor };
     let (limit, after) = (paging.limit()?, paging.after()?);
-    let all = app.directory.regions();
+    let all: Vec<&Region> = app.directory.regions().collect();
     let start = match after {
         None => 0,
         Some(name) => all
@@ -143,7 +143,7 @@ pub async fn nearest(
 ) -> Result<Json<Nearest>, Problem> {
     let choice = choose(&app, &headers, &caller)?;
     let caller_point = choice.location.point;
-    let candidates = app.directory.regions().iter().map(|region| Candidate {
+    let candidates = app.directory.regions().map(|region| Candidate {
         region: region.name.clone(),
         status: status(&app, region),
         distance_km: caller_point

@@ -289,6 +289,8 @@ const TABLE: &[Route] = &[
     any("/v1/regions/{name}/undrain", Region),
     any("/v1/regions/{name}/restored", Region),
     any("/v1/regions/{name}/give-up", Region),
+    any("/v1/regions/{name}/add", Region),
+    any("/v1/regions/{name}/remove", Region),
     // Handled by the gateway itself.
     get("/v1/regions", Gateway),
     get("/v1/regions/nearest", Gateway),

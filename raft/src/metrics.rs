@@ -187,6 +187,14 @@ impl Metrics {
     pub fn set_regions(&self, known: &crate::state::Registry) {
         for region in known.regions() {
             let name = region.name.as_str();
+            if known.is_removed(&region.name) {
+                // Otherwise it would raise alerts as a region that is down. The calls fail once the series are gone.
+                for state in [RegionState::Up, RegionState::Draining, RegionState::Down] {
+                    let _ = self.region_state.remove_label_values(&[name, state.as_str()]);
+                }
+                let _ = self.sessions.remove_label_values(&[name]);
+                continue;
+            }
             for state in [RegionState::Up, RegionState::Draining, RegionState::Down] {
                 let is = i64::from(region.state == state);
                 self.region_state.with_label_values(&[name, state.as_str()]).set(is);

@@ -1,6 +1,7 @@
 //! Decides which shows the registry moves automatically: away from draining regions, and back to their home
 //! region after it was lost or drained. Also decides which replica sets a region rejoins after it was given
-//! up. These are pure functions; the supervisor on the registry's leader calls them.
+//! up, and how they change when regions are added and removed.
+//! These are pure functions; the supervisor on the registry's leader calls them.
 //!
 //! Invariants: a show moves only to a replica that is up and sends heartbeats; it moves home only after its
 //! home region has been healthy for a while, so that an unstable region gets no shows; and a show that an
@@ -35,7 +36,7 @@ pub struct Due {
     /// Moves out of draining regions.
     pub away: Vec<Command>,
     pub home: Vec<Command>,
-    /// Regions that rejoin replica sets.
+    /// Regions that rejoin, join or leave replica sets.
     pub rejoins: Vec<Command>,
     pub complete: bool,
 }
@@ -62,8 +63,20 @@ impl Search {
         let (found, next) = registry.search(self.after, SEARCH_ROWS, wanted, rejoins);
         let mut due =
             Due { away: Vec::new(), home: Vec::new(), rejoins: Vec::new(), complete: next.is_none() };
-        self.after = next;
         let mut rejoin_limit = None;
+        let next_set = |replicas: &[RegionName]| next_replicas(registry, replicas, accepts_shows);
+        for show in registry.search_replicas(self.after, SEARCH_ROWS, |set| next_set(set).is_some()) {
+            // The drain moves the show first.
+            let Some(replicas) = next_set(&show.replicas).filter(|_| !registry.is_leaving(&show.owner))
+            else {
+                continue;
+            };
+            let change = Command::ChangeReplicas { show: show.id, replicas, if_epoch: show.epoch };
+            let limit =
+                rejoin_limit.get_or_insert_with(|| MAX_REJOINING.saturating_sub(registry.unsettled_shows()));
+            due.complete &= push_within(&mut due.rejoins, *limit, change);
+        }
+        self.after = next;
         for show in found {
             // One region at a time: two recovering replicas would wait for each other.
             let past_replicas = registry.past_replicas(show.id);
@@ -96,6 +109,23 @@ impl Search {
     }
 }
 
+/// The next replica set on the way to one with all added regions and no leaving one. Regions join before others leave,
+/// one at a time, and only while all that stay are ready, so that the change cannot cost the show its majority.
+fn next_replicas(
+    registry: &Registry,
+    replicas: &[RegionName],
+    is_ready: impl Fn(&RegionName) -> bool,
+) -> Option<Vec<RegionName>> {
+    let mut set = replicas.to_vec();
+    if let Some(joining) = registry.added_replicas().find(|name| !replicas.contains(name)) {
+        set.push(joining.clone());
+    } else {
+        set.remove(replicas.iter().position(|name| registry.is_leaving(name))?);
+    }
+    let is_safe = set.len() > 1 && set.iter().all(|name| is_ready(name) || registry.is_leaving(name));
+    is_safe.then_some(set)
+}
+
 /// Adds the command if the list has fewer than `limit` entries, and returns whether it did. The next search
 /// finds a rejected one again.
 fn push_within(list: &mut Vec<Command>, limit: usize, command: Command) -> bool {
@@ -109,7 +139,7 @@ fn push_within(list: &mut Vec<Command>, limit: usize, command: Command) -> bool 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::state::OpenSession;
+    use crate::state::{Answer, OpenSession, Refusal, RegionAddress};
 
     fn region(name: &str) -> RegionName {
         name.parse().unwrap()
@@ -193,5 +223,74 @@ mod tests {
         apply(&mut registry, &Command::Drain { region: region("us") });
         assert_eq!(all_moves(&mut registry, &all, &all), (1, 0));
         assert_eq!(owned(&registry, &ids, "eu"), 3, "the home region is preferred");
+    }
+
+    fn refusal(registry: &mut Registry, command: &Command) -> Refusal {
+        match registry.apply(9, command, &mut Vec::new()) {
+            Answer::Refused { code, .. } => code,
+            other => panic!("{other:?}"),
+        }
+    }
+
+    fn open(name: &str) -> Command {
+        Command::OpenSession(OpenSession {
+            region: region(name),
+            http_url: format!("http://{name}"),
+            grpc_url: String::new(),
+            ticket_keys: vec![],
+            attempt: "later".into(),
+        })
+    }
+
+    #[test]
+    fn an_added_region_joins_the_replicas_and_another_is_removed_when_it_has_left_them() {
+        let (mut registry, ids) = platform(1);
+        let (show, all, eu) = (ids[0], ["ap", "eu", "sa", "us"], region("eu"));
+        let replicas = |registry: &Registry| registry.show(show).unwrap().replicas;
+        let add = Command::AddRegion(RegionAddress {
+            name: region("sa"),
+            display_name: "South America".into(),
+            gateway_url: "https://sa.example".into(),
+            regional_url: "http://sa".into(),
+            latitude: None,
+            longitude: None,
+        });
+        apply(&mut registry, &Command::RaiseVersion { version: 2 });
+        assert_eq!(refusal(&mut registry, &add), Refusal::UnknownRegion);
+        apply(&mut registry, &open("sa"));
+        apply(&mut registry, &add);
+        all_moves(&mut registry, &["ap", "eu", "sa"], &all);
+        assert_eq!(replicas(&registry).len(), 3, "us is not healthy");
+        all_moves(&mut registry, &all, &all);
+        assert_eq!(replicas(&registry), all.map(region));
+        apply(&mut registry, &Command::Settled { show, epoch: 2 });
+
+        let remove = Command::RemoveRegion { region: eu.clone() };
+        assert_eq!(refusal(&mut registry, &remove), Refusal::RegionNotDrained);
+        apply(&mut registry, &Command::Drain { region: eu.clone() });
+        apply(&mut registry, &remove);
+        assert_eq!(refusal(&mut registry, &Command::Undrain { region: eu.clone() }), Refusal::RegionRemoved);
+        assert_eq!(all_moves(&mut registry, &all, &all), (1, 0));
+        all_moves(&mut registry, &all, &all);
+        assert_eq!(replicas(&registry), ["ap", "sa", "us"].map(region));
+        apply(&mut registry, &remove);
+        assert!(!registry.is_removed(&eu), "the change is not settled");
+        apply(&mut registry, &Command::Settled { show, epoch: 4 });
+        apply(&mut registry, &remove);
+        assert!(registry.is_removed(&eu) && registry.sessions().all(|session| session.region != eu));
+        assert_eq!(refusal(&mut registry, &open("eu")), Refusal::RegionRemoved);
+        assert_eq!(refusal(&mut registry, &Command::RegionUp { region: eu }), Refusal::RegionRemoved);
+        assert_eq!(Registry::from_bytes(&registry.to_bytes()).unwrap(), registry);
+    }
+
+    #[test]
+    fn a_region_is_not_removed_if_a_single_one_would_be_up() {
+        let (mut registry, _) = platform(1);
+        apply(&mut registry, &Command::Drain { region: region("eu") });
+        apply(&mut registry, &Command::RegionDown { region: region("us") });
+        assert_eq!(
+            refusal(&mut registry, &Command::RemoveRegion { region: region("eu") }),
+            Refusal::TooFewRegions
+        );
     }
 }

@@ -30,7 +30,7 @@ use crate::membership::MembershipRefusal;
 use crate::metrics::Metrics;
 use crate::node::Node;
 use crate::proposals::ProposeError;
-use crate::state::{Answer, Command, OpenSession, RegionRecord};
+use crate::state::{Answer, Command, OpenSession, RegionAddress, RegionRecord};
 use crate::types::NodeId;
 use crate::upgrade::{OUTDATED, other_draining};
 use crate::watch;
@@ -159,8 +159,23 @@ impl RegistryService {
         }
     }
 
+    /// Proposes to add or remove a region. Voters of version 1 cannot read these commands, not even refused ones.
+    async fn propose_for_platform(&self, command: Command) -> Result<Response<proto::Platform>, Status> {
+        self.node.confirm_leadership().await?;
+        if self.node.platform_version() < 2 {
+            return Err(refused(
+                "upgrade-not-finished",
+                "finish the upgrade before you add or remove a region",
+            ));
+        }
+        match self.propose(command).await? {
+            Answer::Platform(platform) => Ok(Response::new(platform.into())),
+            other => Err(unexpected_answer(&other)),
+        }
+    }
+
     /// Validates a `CreateShow` request. Without given replicas, the show gets one in every region that has a
-    /// voter.
+    /// voter or was added.
     fn create_show_command(&self, fields: CreateShow) -> Result<Command, Status> {
         let CreateShow { id, home, mut replicas } = fields;
         if replicas.is_empty() {
@@ -169,6 +184,7 @@ impl RegistryService {
                 // A voter may know the leader before it has applied the entry with the group's members.
                 return Err(Status::unavailable("this voter has not received the group's members yet"));
             }
+            replicas.extend(self.node.registry().read().registry.added_replicas().cloned());
             // A region without a voter may own shows too.
             if !replicas.contains(&home) && self.node.registry().read().registry.knows_region(&home) {
                 replicas.push(home.clone());
@@ -477,5 +493,33 @@ impl Ownership for RegistryService {
             tracing::warn!(version, "the upgrade is finished");
         }
         Ok(Response::new(self.status_now()))
+    }
+
+    async fn add_region(
+        &self,
+        request: Request<proto::RegionAddress>,
+    ) -> Result<Response<proto::Platform>, Status> {
+        self.access.require_regional(&request)?;
+        let address = RegionAddress::try_from(request.get_ref().clone())?;
+        forward_to_leader!(self, request, OwnershipClient, add_region);
+        let (is_healthy, _) = self.node.heartbeats().health(&address.name);
+        if !is_healthy {
+            let reason = format!(
+                "no process of `{}` reports that its Postgres accepts writes; see its `/readyz`",
+                address.name
+            );
+            return Err(refused("region-unreachable", reason));
+        }
+        self.propose_for_platform(Command::AddRegion(address)).await
+    }
+
+    async fn remove_region(
+        &self,
+        request: Request<proto::RegionRequest>,
+    ) -> Result<Response<proto::Platform>, Status> {
+        self.access.require_regional(&request)?;
+        let region = region_name(&request.get_ref().region)?;
+        forward_to_leader!(self, request, OwnershipClient, remove_region);
+        self.propose_for_platform(Command::RemoveRegion { region }).await
     }
 }

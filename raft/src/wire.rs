@@ -4,8 +4,8 @@ use common::proto::registry as proto;
 use common::{RegionName, ShowId};
 
 use crate::state::{
-    Change, Command, OpenSession, PlatformRecord, RegionRecord, RegionState, SessionRecord, ShowRecord,
-    TicketKey,
+    Change, Command, OpenSession, PlatformRecord, REPLICAS_MAX, RegionAddress, RegionRecord, RegionState,
+    SessionRecord, ShowRecord, TicketKey,
 };
 use crate::supervisor::StorePosition;
 
@@ -18,7 +18,6 @@ const URL_BYTES_MAX: usize = 512;
 const KEYS_MAX: usize = 64;
 const KID_BYTES_MAX: usize = 64;
 const ATTEMPT_BYTES_MAX: usize = 64;
-const REPLICAS_MAX: usize = 16;
 
 fn bad(field: &str, why: impl std::fmt::Display) -> BadMessage {
     BadMessage(format!("`{field}`: {why}"))
@@ -259,7 +258,12 @@ impl TryFrom<proto::Region> for RegionRecord {
 
 impl From<PlatformRecord> for proto::Platform {
     fn from(platform: PlatformRecord) -> Self {
-        Self { version: platform.version }
+        Self {
+            version: platform.version,
+            added: platform.added.into_iter().map(Into::into).collect(),
+            leaving: names(platform.leaving),
+            removed: names(platform.removed),
+        }
     }
 }
 
@@ -267,7 +271,35 @@ impl TryFrom<proto::Platform> for PlatformRecord {
     type Error = BadMessage;
 
     fn try_from(message: proto::Platform) -> Result<Self, BadMessage> {
-        Ok(Self { version: message.version })
+        Ok(Self {
+            version: message.version,
+            added: message.added.into_iter().map(TryInto::try_into).collect::<Result<_, _>>()?,
+            leaving: regions("leaving", &message.leaving)?,
+            removed: message.removed.iter().map(|name| region("removed", name)).collect::<Result<_, _>>()?,
+        })
+    }
+}
+
+impl From<RegionAddress> for proto::RegionAddress {
+    fn from(address: RegionAddress) -> Self {
+        let RegionAddress { name, display_name, gateway_url, regional_url, latitude, longitude } = address;
+        Self { name: name.to_string(), display_name, gateway_url, regional_url, latitude, longitude }
+    }
+}
+
+impl TryFrom<proto::RegionAddress> for RegionAddress {
+    type Error = BadMessage;
+
+    fn try_from(message: proto::RegionAddress) -> Result<Self, BadMessage> {
+        Ok(Self {
+            name: region("name", &message.name)?,
+            display_name: bounded("display_name", message.display_name, URL_BYTES_MAX)?,
+            gateway_url: bounded("gateway_url", message.gateway_url, URL_BYTES_MAX)?,
+            regional_url: bounded("regional_url", message.regional_url, URL_BYTES_MAX)?,
+            // The log is JSON, which has finite numbers only.
+            latitude: message.latitude.filter(|degrees| degrees.is_finite()),
+            longitude: message.longitude.filter(|degrees| degrees.is_finite()),
+        })
     }
 }
 

@@ -148,7 +148,7 @@ impl App {
 
     /// The home region of a show, which its id contains.
     pub fn home_region(&self, show: ShowId) -> Option<RegionName> {
-        self.regions().iter().find(|region| show.is_home(region)).cloned()
+        self.regions().into_iter().find(|region| show.is_home(region))
     }
 
     pub fn pool(&self) -> &Pool {
@@ -167,8 +167,14 @@ impl App {
         &self.config.region
     }
 
-    pub fn regions(&self) -> &[RegionName] {
-        &self.config.regions
+    /// All regions that an id may name, removed ones included.
+    pub fn regions(&self) -> Vec<RegionName> {
+        self.view.region_names(&self.config.regions)
+    }
+
+    /// The regions to which a request can be redirected.
+    pub fn present_regions(&self) -> Vec<RegionName> {
+        self.regions().into_iter().filter(|region| !self.view.is_removed(region)).collect()
     }
 
     pub fn authority(&self) -> &Arc<Authority> {
@@ -182,7 +188,7 @@ impl App {
     /// 421 with the home region of an id that has this tag (`ids::home_tag_in`), so that the gateway redirects the
     /// request. 404 if no region has the tag.
     pub fn not_here(&self, tag: [u8; 2], what: &str) -> Problem {
-        match self.regions().iter().find(|r| r.tag() == tag) {
+        match self.present_regions().iter().find(|r| r.tag() == tag) {
             Some(home) if home != self.region() => Problem::not_owner(home, 0),
             _ => Problem::not_found(what),
         }

@@ -100,7 +100,8 @@ fn api() -> (OpenApiRouter<App>, Vec<(&'static str, &'static str, Permission)>) 
 /// The service's routes with their permission checks, and their API document.
 fn router(app: &App) -> anyhow::Result<(Router, OpenApi)> {
     let (routes, permissions) = api();
-    let permissions = Permissions::new(Some(app.region().clone()), app.regions().to_vec(), &permissions);
+    let permissions = Permissions::new(Some(app.region().clone()), Vec::new(), &permissions)
+        .with_regions(app.engine.regions.clone());
     let (router, mut document) =
         guarded(routes, app.authority().clone(), permissions).map_err(anyhow::Error::msg)?;
     document_archived_shows(&mut document);

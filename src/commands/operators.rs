@@ -12,6 +12,8 @@ use crate::cli::{Ctl, CtlCommand};
 
 /// How long `replace-voter` and `add-voter` wait for the voter.
 const VOTER_DEADLINE: Duration = Duration::from_secs(60);
+/// How long `remove-region` waits.
+const REMOVAL_DEADLINE: Duration = Duration::from_secs(300);
 
 pub async fn run(ctl: &Ctl) -> anyhow::Result<()> {
     let api = signed_in(&ctl.data, ctl.url.as_deref()).await?;
@@ -48,12 +50,26 @@ pub async fn run(ctl: &Ctl) -> anyhow::Result<()> {
             let registry = api.post("/v1/cluster/finish-upgrade", &nothing).await?;
             println!("the platform is at version {}", registry["platform_version"]);
         }
+        CtlCommand::AddRegion { region, regional_url, gateway_url, display_name, latitude, longitude } => {
+            let body = json!({
+                "display_name": display_name.as_deref().unwrap_or(region.as_str()),
+                "regional_url": regional_url, "gateway_url": gateway_url, "latitude": latitude, "longitude": longitude,
+            });
+            print_region(&api.post(&format!("/v1/regions/{region}/add"), &body).await?);
+        }
+        CtlCommand::RemoveRegion { region, abandon_cinemas } => {
+            remove_region(&api, region.as_str(), *abandon_cinemas).await?;
+        }
         CtlCommand::Ownership { show } => print(&api.get(&format!("/v1/shows/{show}/ownership")).await?)?,
         CtlCommand::Cluster => print(&api.get("/v1/cluster").await?)?,
         CtlCommand::Voters => print_voters(&api.get("/v1/cluster").await?["registry"]),
         CtlCommand::ReplaceVoter { id } | CtlCommand::AddVoter { id } => admit_voter(&api, *id).await?,
         CtlCommand::RemoveVoter { id } => print_voters(&api.delete(&format!("/v1/voters/{id}")).await?),
-        CtlCommand::Kill(_) | CtlCommand::Start(_) | CtlCommand::Status | CtlCommand::DemoOutage { .. } => {}
+        CtlCommand::Kill(_)
+        | CtlCommand::Start(_)
+        | CtlCommand::Retire { .. }
+        | CtlCommand::Status
+        | CtlCommand::DemoOutage { .. } => {}
     }
     Ok(())
 }
@@ -74,6 +90,23 @@ async fn admit_voter(api: &Api, id: u64) -> anyhow::Result<()> {
         );
         tokio::time::sleep(Duration::from_millis(500)).await;
     }
+}
+
+/// Repeats the order until the region has left the replica set of every show.
+async fn remove_region(api: &Api, region: &str, abandon_cinemas: bool) -> anyhow::Result<()> {
+    let (deadline, body) = (Instant::now() + REMOVAL_DEADLINE, json!({ "abandon_cinemas": abandon_cinemas }));
+    while Instant::now() < deadline {
+        let removal = api.post(&format!("/v1/regions/{region}/remove"), &body).await?;
+        if removal["removed"] == true {
+            println!("{region} is removed; stop its services, and run `remove-voter` if it has a voter");
+            return Ok(());
+        }
+        println!("{region} still replicates {} shows", removal["shows_replicated"]);
+        tokio::time::sleep(Duration::from_secs(1)).await;
+    }
+    anyhow::bail!(
+        "the removal continues while all other regions are up; keep {region} running, and repeat this command"
+    )
 }
 
 fn print_voters(registry: &Value) {

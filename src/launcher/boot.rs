@@ -142,7 +142,7 @@ fn launch(inner: &Inner, part: &Part) -> anyhow::Result<Launch> {
     files::write_private(&config, text.as_bytes(), user)?;
     let command = if part.service == Service::Provider { "test-provider" } else { part.service.as_str() };
     Ok(Launch {
-        program: inner.spawner.program().to_path_buf(),
+        program: lock(&inner.program).clone(),
         arguments: vec![command.into(), "--config".into(), config.into()],
         user: user.cloned(),
         folder,

@@ -154,6 +154,9 @@ impl ConfigInputs<'_> {
             "replace_disk_after_ms": 5000,
             "log_format": self.options.log_format,
         });
+        if let Some(version) = self.options.initial_version {
+            config["initial_version"] = json!(version);
+        }
         if let Some(shows) = self.options.home_per_sec {
             config["moves"] = json!({ "home_per_sec": shows });
         }

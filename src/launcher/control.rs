@@ -86,6 +86,7 @@ pub(super) async fn serve(platform: &Platform) -> anyhow::Result<ControlServer> 
         .route("/status", get(status))
         .route("/kill", post(kill))
         .route("/start", post(start))
+        .route("/retire", post(retire))
         .layer(middleware::from_fn_with_state(app.clone(), require_token))
         .with_state(app);
     let stop = CancellationToken::new();
@@ -148,6 +149,12 @@ async fn start(AppState(app): AppState<App>, Json(target): Json<Target>) -> Answ
     Ok(Json(parts.iter().map(ToString::to_string).collect()))
 }
 
+async fn retire(AppState(app): AppState<App>, Json(target): Json<Target>) -> Answer<Vec<String>> {
+    let region = target.place.parse::<common::RegionName>().map_err(|e| refused(&anyhow::Error::new(e)))?;
+    let parts = app.platform()?.retire(&region).await.map_err(|e| refused(&e))?;
+    Ok(Json(parts.iter().map(ToString::to_string).collect()))
+}
+
 /// The client of the control server of a platform that another process runs.
 pub struct Control {
     address: Address,
@@ -175,6 +182,11 @@ impl Control {
     /// Starts a service or a whole place. Returns the parts that were not running.
     pub async fn start(&self, place: &str, service: Option<&str>) -> anyhow::Result<Vec<String>> {
         self.send("start", place, service).await
+    }
+
+    /// Stops a removed region for good. Returns the parts that were running.
+    pub async fn retire(&self, region: &str) -> anyhow::Result<Vec<String>> {
+        self.send("retire", region, None).await
     }
 
     async fn send(&self, action: &str, place: &str, service: Option<&str>) -> anyhow::Result<Vec<String>> {

@@ -9,6 +9,7 @@
 
 mod boot;
 mod certificates;
+mod changes;
 mod configs;
 mod control;
 mod files;

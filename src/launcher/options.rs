@@ -14,6 +14,10 @@ use super::site::Sites;
 pub struct Options {
     /// If empty: the regions that the data folder was created with, else `eu`, `us` and `ap`.
     pub regions: Vec<RegionName>,
+    /// Regions that get ports and secrets, and do not run until `Platform::start_part` names them.
+    pub spare_regions: Vec<RegionName>,
+    /// The platform version of a new platform, if not the newest.
+    pub initial_version: Option<u32>,
     /// The data folder, which is created if it does not exist.
     pub data: PathBuf,
     /// Use consecutive ports, starting with this one, instead of any free ports.
@@ -51,6 +55,8 @@ impl Default for Options {
     fn default() -> Self {
         Self {
             regions: Vec::new(),
+            spare_regions: Vec::new(),
+            initial_version: None,
             data: ".marquee".into(),
             port_base: None,
             demo: false,

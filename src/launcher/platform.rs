@@ -25,7 +25,7 @@ use super::users::Users;
 use super::{boot, files, prepare};
 
 /// A process that does not stop within this time is killed.
-const STOP_TIMEOUT: Duration = Duration::from_secs(12);
+pub(super) const STOP_TIMEOUT: Duration = Duration::from_secs(12);
 
 /// A platform that runs until [`Platform::stop`]. If it is dropped without that, its processes are killed.
 #[derive(Clone)]
@@ -35,7 +35,10 @@ pub struct Platform {
 
 pub(super) struct Inner {
     pub options: Options,
-    pub regions: Vec<RegionName>,
+    /// Includes retired regions, because a voter's id is its region's position.
+    pub regions: Mutex<Vec<RegionName>>,
+    /// The program of the services that start from now on.
+    pub program: Mutex<PathBuf>,
     pub folder: Folder,
     pub users: Users,
     pub ports: Mutex<Ports>,
@@ -48,7 +51,7 @@ pub(super) struct Inner {
     pub processes: Mutex<BTreeMap<Part, Process>>,
     run: Mutex<Arc<Run>>,
     /// Ensures that only one kill, start or stop runs at a time.
-    operation: tokio::sync::Mutex<()>,
+    pub operation: tokio::sync::Mutex<()>,
     control: Mutex<Option<ControlServer>>,
 }
 
@@ -75,15 +78,18 @@ impl Platform {
         let progress = Progress::new(0, options.quiet);
         let folder = Folder::open(&options.data, options.reset, &users, |text| progress.line(text))?;
         let regions = prepare::regions(&folder, &options.regions)?;
-        let ports = Ports::choose(folder.root(), &configs::port_names(&regions), options.port_base)?
-            .at(&options.sites);
-        let secrets = Secrets::open(folder.root(), &configs::secret_names(&regions))?;
+        let spare = options.spare_regions.iter().filter(|spare| !regions.contains(spare));
+        let all: Vec<RegionName> = regions.iter().chain(spare).cloned().collect();
+        let ports =
+            Ports::choose(folder.root(), &configs::port_names(&all), options.port_base)?.at(&options.sites);
+        let secrets = Secrets::open(folder.root(), &configs::secret_names(&all))?;
         let spawner = Spawner::new(prepare::program(&options.program, &folder, &users)?)?;
         let http = reqwest::Client::builder().timeout(Duration::from_secs(2)).no_proxy().build()?;
         Ok(Self {
             inner: Arc::new(Inner {
                 options,
-                regions,
+                regions: Mutex::new(regions),
+                program: Mutex::new(spawner.program().to_path_buf()),
                 folder,
                 users,
                 ports: Mutex::new(ports),
@@ -170,6 +176,11 @@ impl Platform {
     /// they are ready. Returns the started parts.
     pub async fn start_part(&self, place: &Place, service: Option<Service>) -> anyhow::Result<Vec<Part>> {
         let _operation = self.inner.operation.lock().await;
+        if let (Place::Region(region), None) = (place, service)
+            && self.inner.is_spare(region)
+        {
+            return super::changes::start_spare(&self.inner, region).await;
+        }
         let parts = self.inner.selected(place, service)?;
         let running = self.inner.running(&parts);
         let missing: Vec<Part> = parts.into_iter().filter(|p| !running.contains_key(p)).collect();
@@ -213,7 +224,7 @@ impl Platform {
 
 impl Inner {
     pub fn places(&self) -> Vec<Place> {
-        std::iter::once(Place::Global).chain(self.regions.iter().cloned().map(Place::Region)).collect()
+        std::iter::once(Place::Global).chain(self.active_regions().into_iter().map(Place::Region)).collect()
     }
 
     pub fn logs(&self) -> String {
@@ -231,20 +242,21 @@ impl Inner {
     }
 
     pub fn with_config_inputs<T>(&self, use_inputs: impl FnOnce(&ConfigInputs<'_>) -> T) -> T {
+        let regions = lock(&self.regions).clone();
         let ports = lock(&self.ports);
         use_inputs(&ConfigInputs {
             options: &self.options,
-            regions: &self.regions,
+            regions: &regions,
             ports: &ports,
             secrets: &self.secrets,
         })
     }
 
-    fn selected(&self, place: &Place, service: Option<Service>) -> anyhow::Result<Vec<Part>> {
+    pub fn selected(&self, place: &Place, service: Option<Service>) -> anyhow::Result<Vec<Part>> {
         anyhow::ensure!(
             self.places().contains(place),
             "this platform has no `{place}`; it has global and {}",
-            self.regions.iter().map(RegionName::as_str).collect::<Vec<_>>().join(", ")
+            self.active_regions().iter().map(RegionName::as_str).collect::<Vec<_>>().join(", ")
         );
         match service {
             None => Ok(place.own_services().map(|s| Part::new(s, place)).collect()),
@@ -260,7 +272,7 @@ impl Inner {
         }
     }
 
-    fn running(&self, parts: &[Part]) -> BTreeMap<Part, Process> {
+    pub fn running(&self, parts: &[Part]) -> BTreeMap<Part, Process> {
         lock(&self.processes)
             .iter()
             .filter(|(part, process)| parts.contains(part) && process.is_running())
@@ -293,8 +305,9 @@ impl Inner {
                     .collect();
                 run.operations.insert(place.to_string(), operations);
             }
-            for region in &self.regions {
+            for region in &self.active_regions() {
                 run.gateways.insert(region.to_string(), ports.url(&format!("gateway-{region}")));
+                run.regionals.insert(region.to_string(), ports.url(&format!("regional-{region}")));
                 run.redis.insert(region.to_string(), inputs.redis_url(region));
             }
             run
@@ -322,11 +335,10 @@ impl Inner {
         Ok(())
     }
 
-    /// Updates the list of running processes in `run.json`.
-    fn republish(&self) -> anyhow::Result<()> {
-        let mut run = Run::clone(&lock(&self.run));
-        run.processes = self.running_processes();
-        self.publish(run)
+    /// Updates the regions and the running processes in `run.json`.
+    pub fn republish(&self) -> anyhow::Result<()> {
+        let accounts = lock(&self.run).accounts.clone();
+        self.publish(Run { accounts, ..self.describe() })
     }
 
     /// Watches a process, and prints an alarm with the end of its log if it exits without a request to stop it.

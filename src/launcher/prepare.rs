@@ -10,10 +10,12 @@ use super::folder::Folder;
 use super::options::DEFAULT_REGIONS;
 use super::users::{Users, is_reachable_by_all_users};
 
+const FILE: &str = "platform.json";
+
 /// The platform's regions: `wanted`, or those of the folder, or the defaults. Fails if `wanted` differs from the
 /// regions that the folder was created with.
 pub fn regions(folder: &Folder, wanted: &[RegionName]) -> anyhow::Result<Vec<RegionName>> {
-    let file = folder.root().join("platform.json");
+    let file = folder.root().join(FILE);
     let existing: Option<Vec<RegionName>> = match std::fs::read(&file) {
         Ok(text) => {
             Some(serde_json::from_slice(&text).with_context(|| format!("{} is damaged", file.display()))?)
@@ -36,6 +38,12 @@ pub fn regions(folder: &Folder, wanted: &[RegionName]) -> anyhow::Result<Vec<Reg
         (None, []) => DEFAULT_REGIONS.iter().map(|r| r.parse()).collect::<Result<_, _>>()?,
         (None, wanted) => wanted.to_vec(),
     };
+    save_regions(folder, &regions)?;
+    Ok(regions)
+}
+
+/// Checks the names, and stores them for later runs.
+pub fn save_regions(folder: &Folder, regions: &[RegionName]) -> anyhow::Result<()> {
     anyhow::ensure!(regions.len() <= 9, "a platform on one machine can have at most nine regions");
     let distinct: std::collections::BTreeSet<_> = regions.iter().collect();
     anyhow::ensure!(distinct.len() == regions.len(), "a region is listed twice");
@@ -43,9 +51,8 @@ pub fn regions(folder: &Folder, wanted: &[RegionName]) -> anyhow::Result<Vec<Reg
         !regions.iter().any(|r| r.as_str() == "global"),
         "`global` is not allowed as the name of a region"
     );
-    common::region::check_distinct_tags(&regions).map_err(anyhow::Error::msg)?;
-    files::write_private(&file, &serde_json::to_vec(&regions)?, None)?;
-    Ok(regions)
+    common::region::check_distinct_tags(regions).map_err(anyhow::Error::msg)?;
+    files::write_private(&folder.root().join(FILE), &serde_json::to_vec(regions)?, None)
 }
 
 /// The path of the program, or of a copy if the users that the services run as have no access to the original.

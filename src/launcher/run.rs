@@ -13,6 +13,9 @@ use super::files;
 pub struct Run {
     /// Region → the gateway's public URL.
     pub gateways: BTreeMap<String, String>,
+    /// Region → the URL at which gateways reach its service.
+    #[serde(default)]
+    pub regionals: BTreeMap<String, String>,
     /// Region or `global` → service → the URL of its operations port.
     pub operations: BTreeMap<String, BTreeMap<String, String>>,
     /// Region or `global` → URL with credentials.

@@ -221,6 +221,9 @@ async fn administer(examples: &mut Examples, world: &World, admin: &Client, show
     }
     // The body is valid, but the only region of this platform is up. The journey `given-up` gives a region up.
     examples.requests(admin, "give_up_region", REGION, &[]).remove(0).await.problem(409, "region-not-down");
+    // The journey `upgrade` adds and removes regions that run.
+    examples.requests(admin, "add_region", "sa", &[]).remove(0).await.problem(409, "region-unreachable");
+    assert_eq!(examples.requests(admin, "remove_region", REGION, &[]).remove(0).await.code(), 409);
 
     let secret = SigningSecret::text(world.secret("provider-webhook-secret").as_bytes());
     let (name, now) = ("receive_payment_webhook", jiff::Timestamp::now().as_second());

@@ -44,6 +44,8 @@ const EXCLUDED: &[(&str, &str)] = &[
     ("remove_policy", "its documented example is a rule that the platform needs"),
     ("drain_region", "its documented example is a region of the platform: all its shows would move away"),
     ("declare_region_restored", "its documented example is a region, which would have to recover every show"),
+    ("add_region", "it would replace the addresses of a region of the platform"),
+    ("remove_region", "a region of the platform may be down for a moment, and would then be removed"),
     ("remove_voter", "the platform's own voters have small ids, and the registry would lose one"),
     (
         "give_up_region",

@@ -14,6 +14,7 @@ use http::{Method, header};
 use super::authority::Authority;
 use super::claims::Actor;
 use super::refusals::{NO_TOKEN, refused};
+use crate::region::KnownRegions;
 use crate::{Problem, RegionName, UserId};
 
 /// What a route requires of its caller.
@@ -40,7 +41,7 @@ pub enum Permission {
 /// One service's routes with their permissions.
 pub struct Permissions {
     service_region: Option<RegionName>,
-    regions: Vec<RegionName>,
+    regions: KnownRegions,
     table: BTreeMap<(&'static str, &'static str), Permission>,
 }
 
@@ -53,7 +54,13 @@ impl Permissions {
         table: &[(&'static str, &'static str, Permission)],
     ) -> Self {
         let table = table.iter().map(|(method, path, permission)| ((*path, *method), *permission)).collect();
-        Self { service_region, regions, table }
+        Self { service_region, regions: Arc::new(move || regions.clone()), table }
+    }
+
+    /// Replaces the fixed list of regions, for a service that learns of new ones while it runs.
+    #[must_use]
+    pub fn with_regions(self, regions: KnownRegions) -> Self {
+        Self { regions, ..self }
     }
 
     /// Compares the table with the service's routes (method, path).
@@ -84,15 +91,13 @@ impl Permissions {
         self.stated(method, path)
     }
 
-    fn region_of<'a>(&'a self, params: &RawPathParams) -> Option<&'a RegionName> {
+    fn region_of(&self, params: &RawPathParams) -> Option<RegionName> {
         let tag = params.iter().find_map(|(_, value)| {
             let id = value.split('.').next().unwrap_or(value);
             crate::ids::home_tag_in(id)
         });
-        match tag {
-            Some(tag) => self.regions.iter().find(|r| r.tag() == tag).or(self.service_region.as_ref()),
-            None => self.service_region.as_ref(),
-        }
+        let home = tag.and_then(|tag| (self.regions)().into_iter().find(|r| r.tag() == tag));
+        home.or_else(|| self.service_region.clone())
     }
 }
 
@@ -219,11 +224,11 @@ async fn check(
     let by_role = match permission {
         Permission::Public | Permission::SignedIn => false,
         Permission::Role(resource, action) | Permission::OwnerOr(resource, action) => {
-            authority.may(&actor, permissions.region_of(&params), resource, action)
+            authority.may(&actor, permissions.region_of(&params).as_ref(), resource, action)
         }
         Permission::EitherRole(resource, actions) => {
             let region = permissions.region_of(&params);
-            actions.iter().any(|action| authority.may(&actor, region, resource, action))
+            actions.iter().any(|action| authority.may(&actor, region.as_ref(), resource, action))
         }
         Permission::RoleInBody(resource, action) => authority.may_somewhere(&actor, resource, action),
     };

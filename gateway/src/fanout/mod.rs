@@ -229,7 +229,7 @@ impl<'a, P: Position> ListQuery<'a, P> {
         }
         let limit = usize::try_from(paging.limit()?).unwrap_or(50);
         let cursor = Cursor::parse(paging.after()?.as_deref())?;
-        let in_scope = app.directory.regions().iter().filter(|r| only.is_none_or(|only| only.name == r.name));
+        let in_scope = app.directory.regions().filter(|r| only.is_none_or(|only| only.name == r.name));
         let regions = in_scope.filter(|r| cursor.includes(&r.name)).collect();
         Ok(Self { path, regions, limit, cursor, forwarded })
     }

@@ -15,9 +15,7 @@ pub const STRICT: HeaderValue = HeaderValue::from_static(
 /// The strict policy with the exceptions that the page needs.
 pub fn for_page(address: &Address, app: &Gateway) -> HeaderValue {
     let gateways = match address.connect {
-        Some(Connect::Regions) => {
-            app.directory.regions().iter().filter_map(|r| origin(&r.gateway_url)).collect()
-        }
+        Some(Connect::Regions) => app.directory.regions().filter_map(|r| origin(&r.gateway_url)).collect(),
         None => Vec::new(),
     };
     extended(address.wasm, &gateways)

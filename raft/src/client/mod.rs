@@ -13,7 +13,9 @@ pub use heartbeat::{HeartbeatError, HeartbeatReply};
 pub use view::RegistryView;
 
 pub use crate::liveness::HeartbeatReport;
-pub use crate::state::{PlatformRecord, RegionRecord, RegionState, SessionRecord, ShowRecord, TicketKey};
+pub use crate::state::{
+    PlatformRecord, RegionAddress, RegionRecord, RegionState, SessionRecord, ShowRecord, TicketKey,
+};
 pub use crate::supervisor::StorePosition;
 
 use std::future::Future;

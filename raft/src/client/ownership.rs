@@ -7,7 +7,7 @@ use common::{RegionName, ShowId};
 use tonic::transport::Channel;
 use tonic::{Response, Status};
 
-use super::{CallError, RegionRecord, RegistryClient, RegistryError, ShowRecord, to_record};
+use super::{CallError, RegionAddress, RegionRecord, RegistryClient, RegistryError, ShowRecord, to_record};
 
 impl RegistryClient {
     /// An operator's move: the show stays in the new region until it is moved again. Of two moves with the
@@ -133,6 +133,26 @@ impl RegistryClient {
     pub async fn finish_upgrade(&self) -> Result<proto::StatusReply, RegistryError> {
         let request = || proto::FinishUpgradeRequest { version: common::version::NEWEST };
         self.send_command(|mut voter| async move { voter.finish_upgrade(request()).await }).await
+    }
+
+    /// Publishes a region's addresses. It then joins the replica set of every show.
+    pub async fn add_region(&self, address: RegionAddress) -> Result<(), RegistryError> {
+        let request = proto::RegionAddress::from(address);
+        let reply = self.send_command(|mut voter| {
+            let request = request.clone();
+            async move { voter.add_region(request).await }
+        });
+        reply.await.map(drop)
+    }
+
+    /// Returns whether the region is removed. Until then it leaves the replica sets, and the call must be repeated.
+    pub async fn remove_region(&self, region: &RegionName) -> Result<bool, RegistryError> {
+        let request = proto::RegionRequest { region: region.to_string() };
+        let reply = self.send_command(|mut voter| {
+            let request = request.clone();
+            async move { voter.remove_region(request).await }
+        });
+        Ok(reply.await?.removed.contains(&request.region))
     }
 
     async fn change_voter(&self, voter: u64, remove: bool) -> Result<proto::StatusReply, RegistryError> {

@@ -89,6 +89,21 @@ impl RegistryView {
         self.read().shows.replica_counts(region)
     }
 
+    pub fn platform(&self) -> PlatformRecord {
+        self.read().platform.clone()
+    }
+
+    pub fn is_removed(&self, region: &RegionName) -> bool {
+        self.read().platform.removed.contains(region)
+    }
+
+    /// The `configured` regions, then all others that ever opened a session, removed ones included.
+    pub fn region_names(&self, configured: &[RegionName]) -> Vec<RegionName> {
+        let known = self.read();
+        let others = known.regions.keys().filter(|name| !configured.contains(name));
+        configured.iter().chain(others).cloned().collect()
+    }
+
     pub fn sessions(&self) -> Vec<SessionRecord> {
         self.read().sessions.values().cloned().collect()
     }

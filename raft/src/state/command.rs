@@ -6,7 +6,7 @@
 use common::{RegionName, ShowId};
 use serde::{Deserialize, Serialize};
 
-use super::record::{PlatformRecord, RegionRecord, ShowRecord, TicketKey};
+use super::record::{PlatformRecord, RegionAddress, RegionRecord, ShowRecord, TicketKey};
 
 /// The version of the log's format. It is raised when an old voter could not apply a new entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -134,6 +134,12 @@ pub enum Command {
     RaiseVersion {
         version: u32,
     },
+    /// Publishes or replaces a region's addresses, and cancels its removal. The region then joins every replica set.
+    AddRegion(RegionAddress),
+    /// Marks a region as leaving, or as removed if it is in no replica set any more.
+    RemoveRegion {
+        region: RegionName,
+    },
     /// Commands that share one entry. They are applied in order, and each has its own result.
     Batch(Vec<Command>),
 }
@@ -162,7 +168,7 @@ impl Command {
             Self::CloseSession { .. } | Self::Relocate { .. } => 3,
             Self::Rejoin { .. } => 4,
             Self::GiveUp { .. } => 5,
-            Self::RaiseVersion { .. } => 6,
+            Self::RaiseVersion { .. } | Self::AddRegion(_) | Self::RemoveRegion { .. } => 6,
             Self::Batch(commands) => commands.iter().map(Self::format).max().unwrap_or(1),
             _ => 2,
         }
@@ -232,6 +238,12 @@ pub enum Refusal {
     EpochPassed,
     /// Another change of the show's replicas is not settled yet.
     ChangeUnderWay,
+    /// The region is up, so it cannot be removed.
+    RegionNotDrained,
+    /// The region was removed, or is being removed.
+    RegionRemoved,
+    /// Fewer than two regions that are up would remain.
+    TooFewRegions,
     /// The command is invalid in itself.
     Unfit,
 }
@@ -248,6 +260,9 @@ impl Refusal {
             Self::LastRegion => "last-region",
             Self::EpochPassed => "epoch-passed",
             Self::ChangeUnderWay => "change-under-way",
+            Self::RegionNotDrained => "region-not-drained",
+            Self::RegionRemoved => "region-removed",
+            Self::TooFewRegions => "too-few-regions",
             Self::Unfit => "unfit",
         }
     }

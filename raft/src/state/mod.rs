@@ -15,7 +15,10 @@ mod snapshot;
 pub use command::{Answer, Command, Format, OpenSession, Proposal, Refusal};
 pub use giving_up::at_risk;
 pub(crate) use ownership::preference;
-pub use record::{Change, PlatformRecord, RegionRecord, RegionState, SessionRecord, ShowRecord, TicketKey};
+pub(crate) use platform::REPLICAS_MAX;
+pub use record::{
+    Change, PlatformRecord, RegionAddress, RegionRecord, RegionState, SessionRecord, ShowRecord, TicketKey,
+};
 pub use shows::{ReplicaCounts, ShowCounts};
 pub use shows::{ShowTable, TooManyRegions};
 pub use snapshot::BadSnapshot;
@@ -69,6 +72,8 @@ impl Registry {
             Command::GiveUp { region, at_risk } => self.give_up(region, *at_risk, changes),
             Command::Rejoin { show, region, if_epoch } => self.rejoin(*show, region, *if_epoch, changes),
             Command::RaiseVersion { version } => self.raise_version(*version, changes),
+            Command::AddRegion(address) => self.add_region(address, changes),
+            Command::RemoveRegion { region } => self.remove_region(region, changes),
             Command::Batch(commands) => {
                 Answer::Batch(commands.iter().map(|c| self.apply(index, c, changes)).collect())
             }
@@ -81,6 +86,9 @@ impl Registry {
     }
 
     fn open_session(&mut self, index: u64, open: &OpenSession, changes: &mut Vec<Change>) -> Answer {
+        if self.is_removed(&open.region) {
+            return platform::removed(&open.region);
+        }
         let same_url = |s: &&Session| s.record.http_url == open.http_url;
         if let Some(existing) = self.sessions.values().find(|s| same_url(s) && s.attempt == open.attempt) {
             return Answer::Session { no: existing.record.no };
@@ -144,6 +152,9 @@ impl Registry {
             let reason = format!("the home region `{home}` is not among the show's replicas");
             return Answer::refused(Refusal::NotAReplica, reason);
         }
+        if self.is_leaving(home) {
+            return platform::removed(home);
+        }
         if self.is_given_up(home) {
             return Answer::refused(Refusal::RegionNotUp, format!("the region `{home}` was given up"));
         }
@@ -158,7 +169,7 @@ impl Registry {
         // Regions that were given up are stored first and then removed, which records them as past replicas:
         // so they rejoin the show when they return.
         let mut stored = self.shows.put(&record);
-        record.replicas.retain(|region| !self.is_given_up(region));
+        record.replicas.retain(|region| !self.is_given_up(region) && !self.is_leaving(region));
         if record.replicas.len() < replicas.len() {
             stored = stored.and_then(|()| self.shows.put(&record));
         }
@@ -213,6 +224,16 @@ impl Registry {
         rejoins: impl Fn(&RegionName) -> bool,
     ) -> (Vec<ShowRecord>, Option<ShowId>) {
         self.shows.search(after, limit, wanted, rejoins)
+    }
+
+    /// Searches up to `limit` shows after `after` for those whose replica set is settled and `wanted`.
+    pub fn search_replicas(
+        &self,
+        after: Option<ShowId>,
+        limit: usize,
+        wanted: impl Fn(&[RegionName]) -> bool,
+    ) -> Vec<ShowRecord> {
+        self.shows.search_replicas(after, limit, wanted)
     }
 
     /// How many shows have an unsettled change of their replicas. Looks at every show.

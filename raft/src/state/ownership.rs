@@ -43,6 +43,9 @@ impl Registry {
     /// Only for a region that is down: a draining one stays so until an operator undrains it. A region that
     /// was draining before it went down continues to drain.
     pub(super) fn region_up(&mut self, region: &RegionName, changes: &mut Vec<Change>) -> Answer {
+        if self.is_removed(region) {
+            return super::platform::removed(region);
+        }
         match self.regions.get(region).map(|known| known.state) {
             None => unknown_region(region),
             Some(RegionState::Draining) => {
@@ -77,6 +80,9 @@ impl Registry {
     }
 
     pub(super) fn undrain(&mut self, region: &RegionName, changes: &mut Vec<Change>) -> Answer {
+        if self.is_leaving(region) {
+            return super::platform::removed(region);
+        }
         match self.regions.get(region).map(|known| known.state) {
             None => unknown_region(region),
             Some(RegionState::Down) if self.regions.get(region).is_some_and(|known| known.drains) => {

@@ -108,12 +108,29 @@ impl RegionRecord {
 pub struct PlatformRecord {
     /// The [version](common::version) in force. It never decreases.
     pub version: u32,
+    /// The regions that operators have added to those in the configuration, in that order.
+    pub added: Vec<RegionAddress>,
+    /// Regions that are being taken out of all replica sets.
+    pub leaving: Vec<RegionName>,
+    /// Their records remain, because tickets are signed with their keys, and ids contain their tags.
+    pub removed: Vec<RegionName>,
+}
+
+/// What gateways need to know about a region.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct RegionAddress {
+    pub name: RegionName,
+    pub display_name: String,
+    pub gateway_url: String,
+    pub regional_url: String,
+    pub latitude: Option<f64>,
+    pub longitude: Option<f64>,
 }
 
 impl Default for PlatformRecord {
     /// A registry whose log does not name a version was founded at version 1.
     fn default() -> Self {
-        Self { version: 1 }
+        Self { version: 1, added: Vec::new(), leaving: Vec::new(), removed: Vec::new() }
     }
 }
 

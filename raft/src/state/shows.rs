@@ -171,6 +171,23 @@ impl ShowTable {
         (found, last.filter(|_| searched == limit))
     }
 
+    pub(super) fn search_replicas(
+        &self,
+        after: Option<ShowId>,
+        limit: usize,
+        wanted: impl Fn(&[RegionName]) -> bool,
+    ) -> Vec<ShowRecord> {
+        let sets: Vec<u16> =
+            (0..NO_REGIONS).take(self.sets.len()).filter(|set| wanted(&self.set(*set))).collect();
+        if sets.is_empty() {
+            return Vec::new();
+        }
+        let from = after.map_or(Bound::Unbounded, |id| Bound::Excluded(*id.0.as_bytes()));
+        let rows = self.rows.range((from, Bound::Unbounded)).take(limit);
+        let found = rows.filter(|(_, row)| row.prior == NO_REGIONS && sets.contains(&row.replicas));
+        found.map(|(id, row)| self.record(ShowId(Uuid::from_bytes(*id)), *row)).collect()
+    }
+
     pub fn past(&self, id: ShowId) -> Vec<RegionName> {
         self.rows.get(id.0.as_bytes()).map_or_else(Vec::new, |row| self.set(row.past))
     }

@@ -24,6 +24,7 @@ pub mod testing;
 use std::ops::Deref;
 use std::sync::Arc;
 
+use common::region::KnownRegions;
 use common::tls::Tls;
 use common::{RegionName, ShowId};
 use deadpool_postgres::Pool;
@@ -47,7 +48,7 @@ use session::guard::Guard;
 /// The dependencies of an [`Engine`].
 pub struct Deps {
     pub region: RegionName,
-    /// All regions of the platform, this one included.
+    /// The configured regions, this one included. The registry may know more.
     pub regions: Vec<RegionName>,
     pub pool: Pool,
     /// Checks each new connection of `pool`.
@@ -73,7 +74,8 @@ pub struct Engine(Arc<Inner>);
 
 pub struct Inner {
     pub region: RegionName,
-    pub regions: Vec<RegionName>,
+    /// The configured regions and those in the registry.
+    pub regions: KnownRegions,
     pub pool: Pool,
     pub registry: RegistryClient,
     pub view: RegistryView,
@@ -158,6 +160,8 @@ impl Engine {
             metrics: metrics.clone(),
             stop: stop.clone(),
         });
+        let known = view.clone();
+        let regions: KnownRegions = Arc::new(move || known.region_names(&regions));
         Self(Arc::new(Inner {
             forwarding: forwarding::Client::new(tls.clone()),
             region,

@@ -161,7 +161,8 @@ pub async fn read(
     Path((name, digest)): Path<(String, String)>,
 ) -> Result<Response, Problem> {
     let not_found = || Problem::not_found("poster");
-    let region = app.regions().iter().find(|region| region.as_str() == name).ok_or_else(not_found)?;
+    let regions = app.present_regions();
+    let region = regions.iter().find(|region| region.as_str() == name).ok_or_else(not_found)?;
     let digest = HEXLOWER.decode(digest.as_bytes()).map_err(|_| not_found())?;
     if region != app.region() {
         return Err(Problem::not_owner(region, 0));

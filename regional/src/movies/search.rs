@@ -172,14 +172,15 @@ impl Search {
 /// response is 421, because only that region knows its shows.
 fn showing(app: &App, place: &str) -> Result<(RegionName, Option<CinemaId>), Problem> {
     let neither = || Problem::invalid("showing_in", "is neither a region nor a cinema");
+    let regions = app.present_regions();
     if let Ok(cinema) = place.parse::<CinemaId>() {
         if cinema.is_home(app.region()) {
             return Ok((app.region().clone(), Some(cinema)));
         }
-        let home = app.regions().iter().find(|r| cinema.is_home(r)).ok_or_else(neither)?;
+        let home = regions.iter().find(|r| cinema.is_home(r)).ok_or_else(neither)?;
         return Err(Problem::not_owner(home, 0));
     }
-    match app.regions().iter().find(|r| r.as_str() == place) {
+    match regions.iter().find(|r| r.as_str() == place) {
         Some(region) if region == app.region() => Ok((region.clone(), None)),
         Some(region) => Err(Problem::not_owner(region, 0)),
         None => Err(neither()),

@@ -137,7 +137,7 @@ pub async fn cluster(State(app): State<App>) -> Result<Json<Cluster>, Problem> {
         process.collect()
     };
     let known = app.view.regions();
-    let regions = known.iter().map(|region| {
+    let regions = known.iter().filter(|region| !app.view.is_removed(&region.name)).map(|region| {
         let region_health =
             status.region_health.iter().find(|region_health| region_health.region == region.name.as_str());
         let counts = app.view.replica_counts(&region.name);

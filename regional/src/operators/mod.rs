@@ -6,6 +6,7 @@
 
 mod cluster;
 mod platform;
+mod regions;
 mod shows;
 mod voters;
 
@@ -42,6 +43,8 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/regions/{name}/restored", Permission::Role("region", "restore")),
     ("POST", "/v1/regions/{name}/give-up", Permission::Role("region", "give_up")),
     ("POST", "/v1/cluster/finish-upgrade", Permission::Role("voter", "write")),
+    ("POST", "/v1/regions/{name}/add", Permission::Role("voter", "write")),
+    ("POST", "/v1/regions/{name}/remove", Permission::Role("voter", "write")),
     ("PUT", "/v1/voters/{id}", Permission::Role("voter", "write")),
     ("DELETE", "/v1/voters/{id}", Permission::Role("voter", "write")),
     ("GET", "/v1/shows/{id}/ownership", Permission::Role("ownership", "read")),
@@ -56,6 +59,8 @@ pub fn routes() -> OpenApiRouter<App> {
         .routes(routes!(undrain))
         .routes(routes!(restored))
         .routes(routes!(give_up))
+        .routes(routes!(regions::add))
+        .routes(routes!(regions::remove))
         .routes(routes!(voters::admit, voters::remove))
         .routes(routes!(shows::ownership))
         .routes(routes!(shows::start_move))
@@ -151,7 +156,7 @@ async fn drain(
     params(("name" = String, Path)),
     responses(
         (status = 202, description = "The region accepts shows again", body = RegionView),
-        (status = 409, description = "`region-not-up`: the region is down",
+        (status = 409, description = "`region-not-up`: the region is down; `region-removed`",
          body = ProblemDetails, content_type = "application/problem+json"),
     )
 )]
@@ -335,6 +340,11 @@ fn refused(error: RegistryError) -> Problem {
                 "too-few-voters" => "too-few-voters",
                 "another-region-drains" => "another-region-drains",
                 "outdated-process" => "outdated-process",
+                "region-not-drained" => "region-not-drained",
+                "region-removed" => "region-removed",
+                "region-unreachable" => "region-unreachable",
+                "too-few-regions" => "too-few-regions",
+                "upgrade-not-finished" => "upgrade-not-finished",
                 _ => "refused",
             };
             Problem::conflict(code, refused.reason)

@@ -26,6 +26,11 @@ fn the_registrys_refusals_are_conflicts_under_its_own_codes() {
         "voter-has-data",
         "voter-leads",
         "too-few-voters",
+        "upgrade-not-finished",
+        "too-few-regions",
+        "region-unreachable",
+        "region-removed",
+        "region-not-drained",
         "outdated-process",
         "another-region-drains",
     ] {
@@ -40,7 +45,7 @@ fn the_registrys_refusals_are_conflicts_under_its_own_codes() {
 #[tokio::test]
 async fn orders_are_for_operators_and_about_known_regions() {
     let region = crate::testing::TestRegion::start(None).await;
-    for order in ["drain", "undrain", "restored", "give-up"] {
+    for order in ["drain", "undrain", "restored", "give-up", "add", "remove"] {
         let path = &format!("/v1/regions/eu/{order}");
         let answer = region.write("POST", path, serde_json::json!({})).await;
         assert_eq!(answer.status, 403, "{path}");

@@ -92,7 +92,7 @@ pub(crate) async fn owned(
 
 /// The regions in whose cinemas the caller's roles permit reading every customer's `resource`.
 pub(crate) fn readable_regions(app: &App, authorized: &Authorized, resource: &str) -> Vec<RegionName> {
-    app.regions().iter().filter(|home| authorized.may(Some(home), resource, "read")).cloned().collect()
+    app.regions().into_iter().filter(|home| authorized.may(Some(home), resource, "read")).collect()
 }
 
 fn id(row: &Row) -> anyhow::Result<ReservationId> {

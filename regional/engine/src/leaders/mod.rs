@@ -219,7 +219,17 @@ impl ShowLeaders {
 
     /// Leads a show that no request needs. It leaves memory soon after the other regions have caught up.
     async fn lead_for_catch_up(&self, show: ShowId) -> Result<(), LeaderError> {
-        let handle = self.led(show, None).await?;
+        let unsettled = self.0.deps.view.show(show).filter(|record| !record.prior.is_empty());
+        let led = self.led(show, None).await;
+        // Such a show gets no leader and no further entry. Its change of replicas would stay open for ever, and keep
+        // regions from joining and leaving.
+        if matches!(led, Err(LeaderError::Archived | LeaderError::NoShow))
+            && let Some(record) = unsettled
+        {
+            let settled = self.0.deps.registry.settle_replicas(show, record.epoch).await;
+            settled.map_err(|error| LeaderError::Unavailable(error.to_string()))?;
+        }
+        let handle = led?;
         let newest = self.0.deps.view.show(show).map_or(0, |record| record.epoch);
         if handle.epoch < newest {
             // This leader has not learned yet that its epoch is over. The show must be led in the next one.

@@ -174,7 +174,9 @@ impl Takeover {
                 continue;
             }
             self.dealt_with.insert(show, epoch);
-            if !has_entry(&show) || open_since.is_some() {
+            // The show is archived, or its leader ended before it reported the change as settled.
+            let is_unsettled = deps.view.show(show).is_some_and(|record| !record.prior.is_empty());
+            if !has_entry(&show) || open_since.is_some() || is_unsettled {
                 let starts = starts.get(&show).copied();
                 let over = starts.is_none_or(|at| at < now);
                 found.push((over, starts, show));

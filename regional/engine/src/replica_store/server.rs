@@ -8,6 +8,7 @@ use std::collections::HashSet;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use common::region::KnownRegions;
 use common::tls::{Caller, Tls, address, names};
 use common::version::{NEWEST, OLDEST};
 use common::{RegionName, ShowId};
@@ -55,7 +56,7 @@ const KEEP_ALIVE: Duration = Duration::from_secs(5);
 #[derive(Clone)]
 pub struct Deps {
     pub region: RegionName,
-    pub regions: Vec<RegionName>,
+    pub regions: KnownRegions,
     pub session: Session,
     pub store: ReplicaStore,
     pub pool: Pool,
@@ -188,7 +189,7 @@ impl Service {
             let why = format!("this is {}, the hello is for {}", self.deps.region, hello.to);
             return Err(self.refuse(address, "stranger", &why));
         }
-        if hello.from == self.deps.region || !self.deps.regions.contains(&hello.from) {
+        if hello.from == self.deps.region || !(self.deps.regions)().contains(&hello.from) {
             let why = format!("{} is not another region of this platform", hello.from);
             return Err(self.refuse(address, "stranger", &why));
         }

@@ -45,7 +45,7 @@ impl Port {
         let (stop, of) = (CancellationToken::new(), standings.clone());
         let deps = Deps {
             region: region(name),
-            regions: REGIONS.into_iter().map(region).collect(),
+            regions: Arc::new(|| REGIONS.into_iter().map(region).collect()),
             session: crate::session::Session::fixed(1),
             store: store.clone(),
             pool: pool.clone(),
