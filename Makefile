@@ -4,10 +4,10 @@ SHELL := /bin/sh
 # Finds a cargo that was installed after this shell was started.
 export PATH := $(PATH):$(HOME)/.cargo/bin
 
-.PHONY: help setup pages build up test test-long lint bench figures model sim year chaos clean
+.PHONY: help setup pages build up test test-long upgrade-test lint bench figures model sim year chaos clean
 
 help: ## List the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-9s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 	@echo
 	@echo "  make up ARGS='--regions eu,us --port-base 9000'   passes options on; marquee up --help lists them"
 
@@ -33,6 +33,9 @@ test-long: setup ## Run the long forms of some tests: a million commands, 30,000
 	MODEL_COMMANDS=1000000 FUZZ_CASES=30000 TWO_SECONDS=60 CRASHES=100 REPLICA_SEEDS=200 cargo test -p show -p engine --lib --locked -- \
 	  --nocapture --test-threads 1 tests::model journal::damage leaders::tests::two leaders::tests::crash \
 	  replica_store::tests::differential
+
+upgrade-test: setup ## Upgrade from the previous release under load, go back and forward; PREVIOUS=file is its program
+	@PREVIOUS='$(PREVIOUS)' scripts/upgrade-test
 
 lint: setup ## Check formatting, clippy, licences, sources and vulnerabilities of crates, the API document, and the Helm chart
 	cargo fmt --all --check

@@ -1,13 +1,15 @@
 //! End-to-end tests of whole platforms, through their public interfaces. One test starts three regions with the
 //! launcher that `marquee up` uses and runs the journeys (test scenarios) in order; another starts a single region
 //! whose reservations expire within seconds; a third searches the logs of a region for secrets; a fourth uses a region as
-//! integrators do, with the examples of the API document and with generated clients; a fifth runs the browser tests.
+//! integrators do, with the examples of the API document and with generated clients; a fifth runs the browser tests;
+//! a sixth upgrades a platform and changes its regions.
 //!
 //! - `E2E_JOURNEYS=tokens,roles` runs only these journeys.
 //! - `E2E_SEED=n` repeats the random choices of an earlier run.
 //! - `E2E_KEEP=dir` keeps the data in `dir` and continues with the data of an earlier run.
 //! - `UPDATE_SNAPSHOTS=1` rewrites the snapshots.
 //! - `E2E_PROGRAM=file` tests this program instead of the one that was built with the tests.
+//! - `E2E_PREVIOUS=file` is the program of the previous release, from which the journey `upgrade` then starts.
 //!
 //! (Variables named `MARQUEE_…` configure the services.)
 #![allow(clippy::unwrap_used, reason = "a test may")]
@@ -45,6 +47,7 @@ mod schema;
 mod selling;
 mod services;
 mod tokens;
+mod upgrade;
 mod world;
 
 use std::future::Future;
@@ -245,6 +248,21 @@ async fn three_regions_in_a_browser() {
         let folder = DataFolder::new("browser");
         let options = options(&["eu", "us", "ap"], &folder.path, true, None);
         run(options, journeys! { "browser" => browser::walk }).await;
+    }
+}
+
+/// Neither an upgrade nor a removal can be undone, so this needs a new platform even with `E2E_KEEP`.
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+async fn three_regions_that_change() {
+    if is_selected("upgrade") {
+        let folder = tempfile::Builder::new().prefix("marquee-test-").tempdir().unwrap();
+        let mut options = options(&upgrade::REGIONS, folder.path(), false, None);
+        options.spare_regions = vec![upgrade::JOINING.parse().unwrap()];
+        match upgrade::previous_program() {
+            Some(previous) => options.program = previous,
+            None => options.initial_version = Some(common::version::OLDEST),
+        }
+        run(options, journeys! { "upgrade" => upgrade::walk }).await;
     }
 }
 
