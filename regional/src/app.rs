@@ -151,6 +151,11 @@ impl App {
         self.regions().into_iter().find(|region| show.is_home(region))
     }
 
+    /// 409 unless this platform version is in force. Leaders check every event, so only handlers with earlier effects need it.
+    pub fn require_version(&self, version: u32) -> Result<(), Problem> {
+        if self.view.version() >= version { Ok(()) } else { Err(show::Refusal::UpgradeNotFinished.into()) }
+    }
+
     pub fn pool(&self) -> &Pool {
         &self.pool
     }

@@ -103,8 +103,13 @@ impl Scenario<'_> {
         step("finishes the upgrade");
         let removal = self.admin.post("/v1/regions/eu/remove", json!({"abandon_cinemas": true}));
         assert_refused(removal, "upgrade-not-finished").await;
+        let hall = text(&read(self.admin.get(&format!("/v1/shows/{}", self.shows[2]))).await, "hall_id");
+        let mut body = fixtures::show_body(&hall, &self.movie, &fixtures::in_hours(96));
+        body["format"] = json!("3d");
+        assert_refused(self.admin.post_once("/v1/shows", body.clone()), "upgrade-not-finished").await;
         assert_eq!(read(self.admin.get("/v1/cluster")).await["registry"]["platform_version"], OLDEST);
         assert_eq!(self.ctl(&["finish-upgrade"]).await, format!("the platform is at version {NEWEST}\n"));
+        repeat_until(self.admin.post_once("/v1/shows", body), |response| response.code() == 201).await;
     }
 
     /// Restarts the services of a region with this program.
@@ -135,7 +140,10 @@ impl Scenario<'_> {
         let run = self.world.platform.run();
         let (regional, gateway) = (run.regionals[JOINING].as_str(), run.gateways[JOINING].as_str());
         self.ctl(&["add-region", JOINING, regional, "--gateway-url", gateway]).await;
-        self.wait_for_region(JOINING, "shows_replicated", json!(self.shows.len())).await;
+        wait_for_regions(&self.admin, "every region to replicate every show", DEADLINE, |regions| {
+            regions.iter().all(|region| region["shows_replicated"] == regions[0]["shows_replicated"])
+        })
+        .await;
         self.ctl(&["move", self.shows[1].as_str(), JOINING]).await;
         self.wait_for_sales().await;
         let show = new_show(&self.admin, &self.movie, JOINING).await;

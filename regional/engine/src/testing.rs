@@ -70,12 +70,14 @@ impl Projection for NoProjection {
 /// is no registry: tests set the owner of each show ([`owned_by`]).
 pub fn deps(url: &str, session: u64) -> Deps {
     let registry = RegistryClient::new(&["http://127.0.0.1:1".to_owned()], &Tls::plain()).unwrap();
+    let view = registry.watch(CancellationToken::new());
+    view.note_version(common::version::NEWEST);
     Deps {
         region: region("eu"),
         regions: vec![region("eu"), region("us")],
         pool: migrations::pool(url, 8).unwrap(),
         guard: Default::default(),
-        view: registry.watch(CancellationToken::new()),
+        view,
         registry,
         endpoints: Arc::new(|_| Vec::new()),
         tls: Tls::plain(),

@@ -340,4 +340,6 @@ pub enum Refusal {
     TicketRefunded,
     NonceReused,
     KeyReused,
+    /// The command needs a higher platform version than the one in force.
+    UpgradeNotFinished,
 }

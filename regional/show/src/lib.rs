@@ -47,6 +47,7 @@ mod terms;
 pub mod testing;
 #[cfg(test)]
 mod tests;
+pub mod versions;
 pub mod vouchers;
 
 pub use best::best_seats;

@@ -105,6 +105,10 @@ impl From<Refusal> for Problem {
             Refusal::NonceReused => {
                 Self::conflict("nonce-reused", "this nonce was used for another scan")
             }
+            Refusal::UpgradeNotFinished => Self::conflict(
+                "upgrade-not-finished",
+                "this feature is available once an operator has finished the platform's upgrade",
+            ),
             Refusal::KeyReused => Self::unprocessable(
                 "idempotency-key-reused",
                 "this idempotency key was used for another request",

@@ -3,11 +3,11 @@
 use std::ops::Bound::{Excluded, Unbounded};
 
 use common::{GiftCodeId, PaymentId, Problem, ShowId, UserId};
-use engine::leaders::{LeaderError, ShowHandle};
+use engine::leaders::{CommandResult, LeaderError, ShowHandle};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use show::book::{Book, BookCommand, BookEvent, CodeDigest, Debit, GiftCode, VoucherUse};
-use show::{Command, CommandRecord, CommandRequest, Event};
+use show::{Command, CommandRecord, CommandRequest, Event, Refusal};
 
 use crate::app::App;
 use crate::forward::{self, Call};
@@ -60,10 +60,13 @@ impl Call for BookCall {
             }
             Self::Execute { command, by, from } => {
                 let (command, from) = (Command::Book(Box::new(*command)), from.clone());
-                leaders
-                    .execute(journal, CommandRequest { command, by: *by, key: None, trace: None, from })
-                    .await?
-                    .0
+                let request = CommandRequest { command, by: *by, key: None, trace: None, from };
+                let (handle, result) = leaders.execute(journal, request).await?;
+                // Not a decision of the book: this process has not received the platform version yet.
+                if matches!(result, CommandResult::Refused { refusal: Refusal::UpgradeNotFinished, .. }) {
+                    return Err(LeaderError::Unavailable("the platform version is not known yet".into()));
+                }
+                handle
             }
             Self::FindCode(_) | Self::FindDebit(_) | Self::List { .. } => {
                 let handle = leaders.get(journal).await?;

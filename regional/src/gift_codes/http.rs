@@ -166,6 +166,7 @@ async fn issue(
     currency: Currency,
     worth: Worth,
 ) -> Result<Response, Problem> {
+    app.require_version(show::versions::ORDERS)?;
     let book = cinema.book();
     if app.view.show(book).is_none() {
         app.view.note(app.registry.create_show(book, app.region()).await.map_err(calls::unavailable)?);

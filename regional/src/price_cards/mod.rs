@@ -79,6 +79,8 @@ async fn read(
     request_body = NewPriceCard,
     responses(
         (status = 200, description = "The price card", body = PriceCard, headers(("ETag" = String))),
+        (status = 409, description = "`upgrade-not-finished`",
+         body = ProblemDetails, content_type = "application/problem+json"),
         (status = 412, description = "`precondition-failed`: the card has changed since the copy with this `ETag`",
          body = ProblemDetails, content_type = "application/problem+json"),
         (status = 421, description = "`not-owner`: the cinema's home region did not respond",
@@ -94,6 +96,7 @@ async fn replace(
     Json(new): Json<NewPriceCard>,
 ) -> Result<Response, Problem> {
     require_home(&app, id)?;
+    app.require_version(show::versions::ORDERS)?;
     let missing = || Problem::not_found("cinema");
     let mut client = app.db().await?;
     let transaction = client.transaction().await.map_err(db_failed)?;

@@ -115,6 +115,7 @@ pub async fn exchange(
     key: Result<RequiredIdempotencyKey, Problem>,
     Json(body): Json<NewExchange>,
 ) -> Result<Response, Problem> {
+    app.require_version(show::versions::ORDERS)?;
     let seats = wanted(&body.seats)?;
     if body.old_seats.as_ref().is_some_and(|seats| !(1..=MAX_SEATS).contains(&seats.len())) {
         return Err(Problem::invalid("old_seats", format!("must contain 1 to {MAX_SEATS} seats")));

@@ -96,6 +96,7 @@ pub async fn create(
     let id = ShowId::new(app.region());
     let terms = card.and_then(|card| card.terms.stored());
     let facts = facts(app, id, &new, hall, movie, prices, terms);
+    app.require_version(facts.version())?;
 
     booking::book(app, id, facts.hall, facts.starts_at, facts.ends_at(facts.starts_at)).await?;
     let registered = app.registry.create_show(id, app.region()).await;

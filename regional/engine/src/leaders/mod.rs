@@ -245,6 +245,9 @@ impl ShowLeaders {
 
     /// Creates a show, and waits until its first entry is committed. The registry must know the show already.
     pub async fn create(&self, show: ShowId, group: CommandRecord) -> Result<ShowHandle, LeaderError> {
+        if group.events.iter().any(|event| event.version() > self.0.deps.view.version()) {
+            return Err(LeaderError::Unavailable("the platform's upgrade is not finished".into()));
+        }
         let handle = self.led(show, Some(group)).await?;
         handle.is_requested.store(true, Ordering::Relaxed);
         Ok(handle)

@@ -29,8 +29,9 @@ impl RefusalCache {
     }
 
     pub fn remember(&mut self, request: &CommandRequest, refusal: &Refusal, now: Timestamp) {
-        // These refusals are no lasting result: the payment will end, and the key belongs to another command.
-        let passing = matches!(refusal, Refusal::PaymentUnderWay(_) | Refusal::KeyReused);
+        // These refusals are no lasting result: the payment or the upgrade will end, and the key belongs to another command.
+        let passing =
+            matches!(refusal, Refusal::PaymentUnderWay(_) | Refusal::UpgradeNotFinished | Refusal::KeyReused);
         let Some(key) = request.key.as_ref().filter(|_| !passing) else { return };
         if self.by_key.insert(key.id, (key.body, refusal.clone(), now)).is_none() {
             self.by_age.push_back(key.id);

@@ -215,13 +215,14 @@ impl Task {
             self.decide_into(&mut groups, group, seq)?;
         }
         let mut waiting = Vec::with_capacity(messages.len());
+        let version = self.leaders.0.deps.view.version();
         for Message { request, answer } in messages {
             if let Some(refusal) = self.refusals.before(&request, now) {
                 let refused = CommandResult::Refused { refusal, repeated: true };
                 waiting.push(PendingAnswer { caller: answer, answer: Ok(refused), since });
                 continue;
             }
-            let decided = match decide(self.pending.state_mut(), &request, now) {
+            let decided = match decide(self.pending.state_mut(), &request, now).within_version(version) {
                 Decision::Do(events) => {
                     let (by, key, trace) = (request.by, request.key, request.trace.clone());
                     // The caller's address is kept only if the audit log needs it.

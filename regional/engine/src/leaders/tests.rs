@@ -9,6 +9,7 @@ mod platform;
 mod reading;
 mod regions;
 mod two;
+mod upgrade;
 
 use std::collections::BTreeSet;
 

@@ -12,6 +12,7 @@ mod pure;
 mod refusals;
 mod rules;
 mod samples;
+mod versions;
 
 use common::{PaymentId, RefundId, ReservationId, TicketId, UserId};
 use jiff::{SignedDuration, Timestamp};

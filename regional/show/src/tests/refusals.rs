@@ -9,7 +9,7 @@ const PAGE: &str = include_str!("../../../../docs/selling.md");
 
 /// The number of refusals. A new one compiles only after it gets a number in [`kind`], and the test fails
 /// until [`story`] reaches it.
-const KINDS: usize = 30;
+const KINDS: usize = 31;
 
 fn kind(refusal: &Refusal) -> usize {
     match refusal {
@@ -43,6 +43,7 @@ fn kind(refusal: &Refusal) -> usize {
         Refusal::TooManyDeclines { .. } => 27,
         Refusal::CategoryLimit { .. } => 28,
         Refusal::UnknownItem(_) => 29,
+        Refusal::UpgradeNotFinished => 30,
     }
 }
 
@@ -184,6 +185,11 @@ fn story() -> Vec<Refusal> {
         tested.settle(payment, Outcome::Failed { reason: "no".into(), declined });
     }
     no(tested.start_payment(held, Method::Card).map(|_| ()));
+
+    let too_new = Decision::Do(vec![Event::ItemsHandedOut { reservation: held }]);
+    if let Decision::Refuse(refusal) = too_new.within_version(1) {
+        no(Err(refusal));
+    }
     seen
 }
 
