@@ -285,7 +285,7 @@ impl Directory {
 
     /// Probes every region's service periodically, until `stop`.
     pub async fn probe(&self, client: &Client, stop: CancellationToken) {
-        let (mut probes, mut next_slot) = (FuturesUnordered::new(), 0);
+        let (mut probes, mut next_slot) = (FuturesUnordered::new(), 0_usize);
         loop {
             while let Some(region) = self.slots.get(next_slot).and_then(OnceLock::get) {
                 probes.push(probe_region(region, client));

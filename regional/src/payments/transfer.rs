@@ -8,7 +8,7 @@ use engine::leaders::{CommandResult, LeaderError, ShowHandle};
 use jiff::Timestamp;
 use show::exchange::{ExchangeCommand, PutBack, Take};
 use show::refund_steps::Refunded;
-use show::{Command, CommandRequest, Event, Method, Outcome};
+use show::{Command, CommandRequest, Event, Method, Outcome, Refusal};
 
 use super::saga;
 use crate::app::App;
@@ -99,6 +99,10 @@ async fn execute(
 ) -> Result<(ShowHandle, CommandResult), LeaderError> {
     let request = CommandRequest { command, by, key: None, trace: None, from: None };
     let (handle, result) = app.engine.leaders.execute(show, request).await?;
+    // Not a decision of the show: this process has not received the platform version yet.
+    if matches!(result, CommandResult::Refused { refusal: Refusal::UpgradeNotFinished, .. }) {
+        return Err(LeaderError::Unavailable("the platform version is not known yet".into()));
+    }
     if let CommandResult::Done { group, .. } = &result {
         let (app, handle, group) = (app.clone(), handle.clone(), group.clone());
         tokio::spawn(async move { saga::execute_refunds(&app, &handle, &group.events, false).await });
