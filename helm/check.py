@@ -52,6 +52,7 @@ BROKEN_VALUES = [
     ("minimal", "raft.heartbeatMs=800", "heartbeatMs"),
     ("minimal", "raft.regionTimeoutMs=0", "regionTimeoutMs"),
     ("minimal", "peerTls.issuer.kind=Anybody", "kind"),
+    ("minimal", "peerTls.http=always", "http"),
     ("region-eu", "raft.nodeIdPrefix=4", "no voter with id 40"),
     ("region-eu", "raft.replicas=2", "no voter with id 11"),
     ("region-eu", "regions[1].name=eu", "given twice"),

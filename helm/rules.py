@@ -28,13 +28,16 @@ def containers(manifests):
 def jobs_need_nothing_of_the_chart(manifests):
     """jobs use no other objects of the chart"""
     own = {(m["kind"], m["metadata"]["name"]) for m in manifests}
+    own |= {("Secret", m["spec"]["secretName"]) for m in manifests if m["kind"] == "Certificate"}
     for kind, name, _, spec in pods(manifests):
         if kind != "Job":
             continue
         if spec.get("serviceAccountName", "default") != "default":
             yield f"{name}: uses the ServiceAccount {spec['serviceAccountName']}"
-        if spec.get("volumes"):
-            yield f"{name}: mounts volumes"
+        for volume in spec.get("volumes", []):
+            secret = volume.get("secret", {}).get("secretName")
+            if not secret or ("Secret", secret) in own:
+                yield f"{name}: the volume {volume['name']} is not a Secret of the user"
         for container in spec["containers"]:
             for variable in container.get("env", []):
                 secret = variable.get("valueFrom", {}).get("secretKeyRef", {}).get("name")
@@ -188,6 +191,11 @@ def job_account(manifests):
     pod(manifests, "Job")["serviceAccountName"] = first(manifests, "ServiceAccount")["metadata"]["name"]
 
 
+def job_volume(manifests):
+    """a hook that mounts the chart's ConfigMap"""
+    pod(manifests, "Job")["volumes"] = pod(manifests, "Deployment")["volumes"][:1]
+
+
 def endless_job(manifests):
     """a job without a deadline"""
     del first(manifests, "Job")["spec"]["activeDeadlineSeconds"]
@@ -246,6 +254,7 @@ def blind_service(manifests):
 
 DAMAGES = [
     (jobs_need_nothing_of_the_chart, job_account),
+    (jobs_need_nothing_of_the_chart, job_volume),
     (jobs_end, endless_job),
     (no_api_access, service_links),
     (locked_down, root),

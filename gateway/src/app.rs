@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use common::authz::Authority;
+use common::tls::Tls;
 
 use crate::address::Network;
 use crate::config::{Config, UpstreamConfig};
@@ -58,6 +59,7 @@ impl Gateway {
             "" => None,
             path => Some(AddressDatabase::open(Path::new(path))?),
         };
+        let tls = if config.upstream.tls { config.peer_tls.load()? } else { Tls::plain() };
         Ok(Arc::new(Self {
             upstream_config: config.upstream.clone(),
             body_idle_timeout: Duration::from_millis(config.server.body_idle_timeout_ms),
@@ -68,14 +70,9 @@ impl Gateway {
             ),
             directory: Directory::new(config)?,
             ownership,
-            client: Client::new(&config.upstream, metrics.clone()),
+            client: Client::new(&config.upstream, tls, metrics.clone()),
             authority: Authority::new(&config.issuer),
-            rate_limiter: RateLimiter::new(
-                config.limits.clone(),
-                config.redis_url.reveal(),
-                workers,
-                metrics.clone(),
-            )?,
+            rate_limiter: RateLimiter::new(config, workers, metrics.clone())?,
             trusted_proxies: trusted_proxies?,
             address_database,
             held_requests: HeldRequests::new(config.upstream.max_waiting, config.upstream.max_waiting_kib),

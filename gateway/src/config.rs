@@ -1,5 +1,7 @@
 //! The gateway's configuration. `common::config` loads it.
 
+use std::path::PathBuf;
+
 use common::RegionName;
 use common::config::{Secret, check};
 use common::telemetry::LogFormat;
@@ -22,6 +24,8 @@ pub struct Config {
     /// All voters of the ownership registry. One reachable voter is enough.
     pub registry_urls: Vec<String>,
     pub redis_url: Secret,
+    /// The authorities (PEM) for a `rediss://` URL. Empty: those that browsers trust.
+    pub redis_ca_file: PathBuf,
     /// The `iss` of valid access tokens.
     pub issuer: String,
     /// Addresses or networks (`10.0.0.0/8`) whose `X-Forwarded-…` headers are trusted.
@@ -155,6 +159,8 @@ pub struct Limits {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct UpstreamConfig {
+    /// Whether services are called over TLS, with the certificates of `peer_tls`.
+    pub tls: bool,
     pub connect_timeout_ms: u64,
     /// From the request's head to the response's head, including retries and redirects.
     pub deadline_ms: u64,
@@ -187,6 +193,7 @@ impl Default for Config {
             global_grpc_url: String::new(),
             registry_urls: Vec::new(),
             redis_url: Secret::default(),
+            redis_ca_file: PathBuf::new(),
             issuer: "marquee".into(),
             trusted_proxies: Vec::new(),
             address_database: String::new(),
@@ -245,6 +252,7 @@ impl Default for Limits {
 impl Default for UpstreamConfig {
     fn default() -> Self {
         Self {
+            tls: false,
             connect_timeout_ms: 1_000,
             deadline_ms: 10_000,
             upload_deadline_ms: 300_000,
@@ -284,6 +292,9 @@ impl common::config::Config for Config {
         }
         self.limits.check(&mut problems);
         self.server.check(&mut problems);
+        if self.upstream.tls && !self.peer_tls.is_configured() {
+            problems.push("`upstream.tls` needs `peer_tls`".into());
+        }
         self.peer_tls.problems(&mut problems, &[]);
         if self.tls.cert_file.is_empty() != self.tls.key_file.is_empty() {
             problems.push("`tls.cert_file` and `tls.key_file` belong together".into());

@@ -48,6 +48,7 @@ use tokio_util::sync::CancellationToken;
 
 pub use app::Gateway;
 pub use config::Config;
+pub use limits::redis_client;
 pub use public_api::PublicApi;
 
 use identity::AuthorityFollower;

@@ -24,8 +24,10 @@ pub struct Config {
     pub ops_listen: String,
     /// `ip:port` of gRPC: the feed, audit lines and notices from regions.
     pub grpc_listen: String,
-    /// Certificates for mutual TLS on `grpc_listen`.
+    /// Certificates for mutual TLS on `listen` and `grpc_listen`.
     pub peer_tls: Certificates,
+    /// Whether `listen` rejects connections without TLS.
+    pub require_tls: bool,
     pub postgres_url: Secret,
     /// Seals what must not be readable in a copy of the database, such as the private signing keys.
     pub master_key: Secret,
@@ -70,6 +72,7 @@ impl Default for Config {
             ops_listen: "127.0.0.1:7101".into(),
             grpc_listen: "127.0.0.1:7102".into(),
             peer_tls: Certificates::default(),
+            require_tls: false,
             postgres_url: Secret::default(),
             master_key: Secret::default(),
             issuer: "marquee".into(),
@@ -93,6 +96,9 @@ impl config::Config for Config {
         check::socket(&mut problems, "listen", &self.listen);
         check::socket(&mut problems, "ops_listen", &self.ops_listen);
         check::socket(&mut problems, "grpc_listen", &self.grpc_listen);
+        if self.require_tls && !self.peer_tls.is_configured() {
+            problems.push("`require_tls` needs `peer_tls`".into());
+        }
         self.peer_tls.problems(&mut problems, &[("grpc_listen", &self.grpc_listen)]);
         check::required(&mut problems, "postgres_url", self.postgres_url.reveal());
         check::required(&mut problems, "issuer", &self.issuer);

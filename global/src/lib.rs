@@ -34,7 +34,7 @@ mod wake;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use common::http::{Edge, serve, with_edge};
+use common::http::{Edge, Port, serve, with_edge};
 use common::ops::Health;
 use common::proto::audit::audit_log_server::AuditLogServer;
 use common::proto::feed::feed_server::FeedServer;
@@ -113,8 +113,9 @@ pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> 
 
     let listener = TcpListener::bind(Config::address(&app.config.listen)?).await?;
     tracing::info!(listen = app.config.listen, grpc_listen = app.config.grpc_listen, "global is listening");
+    let port = Port { listener, tls, require_tls: app.config.require_tls };
     let router = with_edge(routes::router(app)?, edge()?);
-    let http = serve(listener, router, inner.clone(), DRAIN);
+    let http = serve(port, router, inner.clone(), DRAIN);
     tokio::select! {
         ended = http => ended?,
         ended = &mut grpc => ended??,

@@ -32,6 +32,9 @@ peerTls:
   issuer:
     name: ""
     kind: Issuer
+  # TLS from gateways to `regional` and `global`. accepted: the services accept it. used: the gateways also use it. required:
+  # the services also reject other connections. A running platform takes one step at a time, each in all releases.
+  http: required
 
 # The issuer in every access token, which every service checks; must be the same in every release.
 issuer: marquee
@@ -56,10 +59,15 @@ postgres:
   existingSecret: ""
   # A URL: postgres://user:password@host:5432/database
   key: uri
+  # A Secret with the server's authority in `ca.crt`. To use it, end the URL with
+  # ?sslmode=verify-full&sslrootcert=/etc/marquee-ca/ca.crt
+  caSecret: ""
 redis:
   existingSecret: ""
   # A URL: redis://:password@host:6379
   key: url
+  # A Secret with the server's authority in `ca.crt`. The URL must then start with rediss://.
+  caSecret: ""
 masterKey:
   existingSecret: ""
   # Encrypts private keys at rest. Random, at least 16 characters. If it is lost, the signing keys are lost too.

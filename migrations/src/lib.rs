@@ -11,11 +11,16 @@ use std::time::Duration;
 
 use common::metrics::register_computed;
 use deadpool_postgres::{
-    Config, Hook, ManagerConfig, Object, Pool, PoolConfig, RecyclingMethod, Runtime, Timeouts,
+    Hook, Manager, ManagerConfig, Object, Pool, PoolConfig, RecyclingMethod, Runtime, Timeouts,
 };
 use prometheus::{IntGaugeVec, Opts};
-use tokio_postgres::NoTls;
 
+use crate::connector::Connector;
+
+mod connector;
+#[cfg(feature = "testing")]
+#[cfg(test)]
+mod connector_tests;
 #[cfg(feature = "testing")]
 pub mod testing;
 #[cfg(feature = "testing")]
@@ -136,27 +141,20 @@ pub fn pool(url: &str, max_size: usize) -> anyhow::Result<Pool> {
 
 /// Like [`pool`]. `on_connect` runs on each new connection before it is used.
 pub fn pool_with(url: &str, max_size: usize, on_connect: Option<Hook>) -> anyhow::Result<Pool> {
-    let mut config = Config::new();
-    config.url = Some(url.to_owned());
-    config.options = Some("-c synchronous_commit=on -c statement_timeout=30000".to_owned());
-    config.connect_timeout = Some(Duration::from_secs(3));
-    config.keepalives_idle = Some(Duration::from_secs(10));
-    config.application_name = Some("marquee".to_owned());
-    config.manager = Some(ManagerConfig { recycling_method: RecyclingMethod::Fast });
+    let recycling = ManagerConfig { recycling_method: RecyclingMethod::Fast };
+    // The connector has its own settings and ignores those of the manager.
+    let manager = Manager::from_connect(tokio_postgres::Config::new(), Connector::new(url)?, recycling);
     let mut pool = PoolConfig::new(max_size);
     pool.timeouts = Timeouts {
         wait: Some(Duration::from_secs(5)),
         create: Some(Duration::from_secs(5)),
         recycle: Some(Duration::from_secs(5)),
     };
-    config.pool = Some(pool);
-    // The original error may contain the URL, and with it a password.
-    let invalid_url = || anyhow::anyhow!("the Postgres URL is invalid");
-    let mut builder = config.builder(NoTls).map_err(|_| invalid_url())?.runtime(Runtime::Tokio1);
+    let mut builder = Pool::builder(manager).config(pool).runtime(Runtime::Tokio1);
     if let Some(hook) = on_connect {
         builder = builder.post_create(hook);
     }
-    builder.build().map_err(|_| invalid_url())
+    Ok(builder.build()?)
 }
 
 /// Exports the number of the pool's connections by state. For the pool that a service's requests use.

@@ -25,6 +25,8 @@ pub struct Config {
     pub replication: Replication,
     /// The certificates with which this process identifies itself to other processes of the platform.
     pub peer_tls: Certificates,
+    /// Whether `listen` rejects connections without TLS.
+    pub require_tls: bool,
     /// The URL at which gateways reach this process.
     pub http_url: String,
     pub postgres_url: Secret,
@@ -103,6 +105,7 @@ impl Default for Config {
             ops_listen: "127.0.0.1:9081".into(),
             replication: Replication::default(),
             peer_tls: Certificates::default(),
+            require_tls: false,
             http_url: String::new(),
             postgres_url: Secret::default(),
             postgres_connections: 16,
@@ -127,6 +130,9 @@ impl Checked for Config {
         check::socket(p, "replication.listen", &self.replication.listen);
         if !self.replication.advertise.is_empty() {
             check::url(p, "replication.advertise", &self.replication.advertise);
+        }
+        if self.require_tls && !self.peer_tls.is_configured() {
+            p.push("`require_tls` needs `peer_tls`".into());
         }
         self.peer_tls.problems(p, &[("replication.listen", &self.replication.listen)]);
         check::url(p, "http_url", &self.http_url);

@@ -41,7 +41,7 @@ use anyhow::Context;
 use axum::Router;
 use axum::routing::get;
 use common::authz::{Authority, Permission, Permissions};
-use common::http::{Edge, guarded, with_edge};
+use common::http::{Edge, Port, guarded, with_edge};
 use common::ops::{Dependency, Health};
 use common::personal::MonthKeys;
 use common::seal::SealingKey;
@@ -159,6 +159,7 @@ async fn serve(config: Config, needs: [Dependency; 4], stop: CancellationToken) 
     let ticket_key = tickets::keys::own_key(&pool, &sealing).await.context("cannot load the ticket key")?;
 
     let tls = config.peer_tls.load().context("`peer_tls`")?;
+    let port = Port { listener, tls: tls.clone(), require_tls: config.require_tls };
     let registry = RegistryClient::new(&config.registry_urls, &tls)?;
     let view = registry.watch(stop.clone());
     let announced = vec![tickets::keys::announced(&ticket_key)];
@@ -236,7 +237,7 @@ async fn serve(config: Config, needs: [Dependency; 4], stop: CancellationToken) 
     let ready = shows::rendered_maps(&app, &edge);
     tracing::info!(%region, session = opened, "serving");
     tokio::select! {
-        served = common::http::serve_with_fast_path(ready, listener, with_edge(router, edge), stop, DRAIN) => served,
+        served = common::http::serve_with_fast_path(ready, port, with_edge(router, edge), stop, DRAIN) => served,
         // The process exits. After its restart it opens a new session and recovers.
         lost = engine::run::until_lost(&engine.registry, &engine) => Err(lost.into()),
     }

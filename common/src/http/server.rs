@@ -25,29 +25,44 @@ use tower::ServiceExt;
 use tower::util::Oneshot;
 
 use super::FastPath;
+use crate::tls::Tls;
 
 /// The pause after `accept` fails, for example because too many files are open.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
 
+/// A listener, and the connections that it accepts.
+pub struct Port {
+    pub listener: TcpListener,
+    pub tls: Tls,
+    /// Otherwise clients may also connect without TLS, so that a running platform can switch to it.
+    pub require_tls: bool,
+}
+
+impl From<TcpListener> for Port {
+    fn from(listener: TcpListener) -> Self {
+        Self { listener, tls: Tls::plain(), require_tls: false }
+    }
+}
+
 /// Serves until `stop`, then waits at most `drain` for the requests in progress.
 pub async fn serve(
-    listener: TcpListener,
+    port: impl Into<Port>,
     app: Router,
     stop: CancellationToken,
     drain: Duration,
 ) -> anyhow::Result<()> {
-    serve_with(listener, app, None, stop, drain).await
+    serve_with(port.into(), app, None, stop, drain).await
 }
 
 /// Like [`serve`], but requests that `front` can answer do not reach `app`.
 pub async fn serve_with_fast_path(
     front: FastPath,
-    listener: TcpListener,
+    port: impl Into<Port>,
     app: Router,
     stop: CancellationToken,
     drain: Duration,
 ) -> anyhow::Result<()> {
-    serve_with(listener, app, Some(Arc::new(front)), stop, drain).await
+    serve_with(port.into(), app, Some(Arc::new(front)), stop, drain).await
 }
 
 /// Accepts the next connection. `None` once `stop` is cancelled.
@@ -68,7 +83,7 @@ pub async fn accept(listener: &TcpListener, stop: &CancellationToken) -> Option<
 }
 
 async fn serve_with(
-    listener: TcpListener,
+    Port { listener, tls, require_tls }: Port,
     app: Router,
     front: Option<Arc<FastPath>>,
     stop: CancellationToken,
@@ -79,8 +94,21 @@ async fn serve_with(
     while let Some((stream, peer)) = accept(&listener, &stop).await {
         let (http, watcher) = (http.clone(), graceful.watcher());
         let service = ConnectionService { app: app.clone(), front: front.clone(), peer };
+        let (tls, stop) = (tls.clone(), stop.clone());
         tokio::spawn(async move {
-            let connection = http.serve_connection(io(stream), service);
+            // Nagle's algorithm would delay small responses until earlier ones are acknowledged.
+            let _ = stream.set_nodelay(true);
+            // Boxed, so that an open connection does not keep the memory of its handshake.
+            let stream = match stop.run_until_cancelled(Box::pin(tls.accept_http(stream, require_tls))).await
+            {
+                Some(Ok(stream)) => stream,
+                Some(Err(error)) => {
+                    tracing::debug!(%error, %peer, "rejected a connection");
+                    return;
+                }
+                None => return,
+            };
+            let connection = http.serve_connection(TokioIo::new(stream), service);
             if let Err(error) = watcher.watch(connection).await {
                 tracing::debug!(%error, %peer, "a connection failed");
             }
@@ -92,12 +120,6 @@ async fn serve_with(
         () = tokio::time::sleep(drain) => tracing::warn!("connections were still open after the drain time"),
     }
     Ok(())
-}
-
-fn io(stream: TcpStream) -> TokioIo<TcpStream> {
-    // Nagle's algorithm would delay small responses until earlier ones are acknowledged.
-    let _ = stream.set_nodelay(true);
-    TokioIo::new(stream)
 }
 
 /// Handles one connection's requests.

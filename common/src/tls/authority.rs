@@ -4,6 +4,7 @@
 //! The authority's private key is never stored. To add a certificate, create a new authority and give every
 //! process its new files.
 
+use std::net::IpAddr;
 use std::sync::Arc;
 
 use jiff::tz::TimeZone;
@@ -37,6 +38,8 @@ pub enum Holder {
     Raft(RegionName),
     Gateway(RegionName),
     Global,
+    /// A Postgres or Redis server at this address.
+    Database(IpAddr),
 }
 
 impl Holder {
@@ -46,6 +49,7 @@ impl Holder {
             Self::Raft(_) => vec![names::REGISTRY.to_owned()],
             Self::Gateway(_) => vec![names::GATEWAY.to_owned()],
             Self::Global => vec![names::GLOBAL.to_owned()],
+            Self::Database(address) => vec![address.to_string()],
         }
     }
 }
@@ -57,6 +61,7 @@ impl std::fmt::Display for Holder {
             Self::Raft(region) => write!(f, "raft-{region}"),
             Self::Gateway(region) => write!(f, "gateway-{region}"),
             Self::Global => f.write_str("global"),
+            Self::Database(address) => write!(f, "database-{address}"),
         }
     }
 }

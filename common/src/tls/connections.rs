@@ -1,9 +1,10 @@
-//! Connections for gRPC, with TLS where certificates are configured: incoming ([`Tls::incoming`]) and
-//! outgoing ([`Tls::connector`]).
+//! Connections with TLS where certificates are configured: for gRPC ([`Tls::incoming`], [`Tls::connector`]) and for
+//! HTTP ([`Tls::accept_http`], [`Tls::connect_http`]).
 
 use std::io;
 use std::net::{IpAddr, SocketAddr};
 use std::pin::Pin;
+use std::sync::Arc;
 use std::task::{Context, Poll};
 use std::time::Duration;
 
@@ -14,13 +15,14 @@ use rustls_pki_types::ServerName;
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::net::TcpStream;
 use tokio::time::timeout;
+use tokio_rustls::rustls::ClientConfig;
 use tokio_rustls::{TlsAcceptor, TlsConnector};
 use tonic::Request;
 use tonic::transport::server::{Connected, TcpIncoming};
 use tower::Service;
 use tower::util::service_fn;
 
-use super::{Caller, CertificateDer, Tls};
+use super::{Caller, CertificateDer, Tls, names};
 
 /// The deadline of a TLS handshake.
 const HANDSHAKE_DEADLINE: Duration = Duration::from_secs(5);
@@ -28,9 +30,11 @@ const HANDSHAKE_DEADLINE: Duration = Duration::from_secs(5);
 const HANDSHAKES_MAX: usize = 1024;
 /// The pause after `accept` fails, for example because too many files are open.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
+/// The first byte of a TLS handshake. No HTTP request starts with it.
+const HANDSHAKE_RECORD: u8 = 0x16;
 
-trait Duplex: AsyncRead + AsyncWrite + Send + Unpin {}
-impl<T: AsyncRead + AsyncWrite + Send + Unpin> Duplex for T {}
+trait Duplex: AsyncRead + AsyncWrite + Send + Sync + Unpin {}
+impl<T: AsyncRead + AsyncWrite + Send + Sync + Unpin> Duplex for T {}
 
 /// An incoming or outgoing connection.
 pub struct Connection {
@@ -49,6 +53,13 @@ impl Connection {
     fn plain(tcp: TcpStream) -> Self {
         let peer = Peer { address: tcp.peer_addr().ok(), certificate: None };
         Self { stream: Box::new(tcp), peer }
+    }
+
+    async fn to_server(tcp: TcpStream, config: Arc<ClientConfig>, name: String) -> io::Result<Self> {
+        let peer = Peer { address: tcp.peer_addr().ok(), certificate: None };
+        let name = ServerName::try_from(name).map_err(io::Error::other)?;
+        let tls = timeout(HANDSHAKE_DEADLINE, TlsConnector::from(config).connect(name, tcp)).await??;
+        Ok(Self { stream: Box::new(tls), peer })
     }
 }
 
@@ -158,11 +169,41 @@ impl Tls {
         let tcp = TcpStream::connect((host, port)).await?;
         tcp.set_nodelay(true)?;
         let Some(configs) = configs else { return Ok(Connection::plain(tcp)) };
-        let peer = Peer { address: tcp.peer_addr().ok(), certificate: None };
-        let name = ServerName::try_from(name).map_err(io::Error::other)?;
-        let tls =
-            timeout(HANDSHAKE_DEADLINE, TlsConnector::from(configs.client).connect(name, tcp)).await??;
-        Ok(Connection { stream: Box::new(tls), peer })
+        Connection::to_server(tcp, configs.client, name).await
+    }
+
+    /// Accepts a connection at a service's HTTP port. A client that uses TLS needs a gateway's certificate.
+    ///
+    /// # Errors
+    /// If the handshake fails, or TLS `is_required` and the client does not use it.
+    pub async fn accept_http(&self, tcp: TcpStream, is_required: bool) -> io::Result<Connection> {
+        if self.is_plain() {
+            return Ok(Connection::plain(tcp));
+        }
+        if !is_required {
+            let mut first = [0];
+            tcp.peek(&mut first).await?;
+            if first != [HANDSHAKE_RECORD] {
+                return Ok(Connection::plain(tcp));
+            }
+        }
+        let connection = self.clone().handshake(tcp).await?;
+        let caller = Caller::Certificate(connection.peer.certificate.clone());
+        if !caller.is(names::GATEWAY) {
+            return Err(io::Error::other("the certificate does not permit HTTP requests"));
+        }
+        Ok(connection)
+    }
+
+    /// Prepares a connection for HTTP/1. With TLS, its server must have a certificate for `name`.
+    ///
+    /// # Errors
+    /// If the handshake fails.
+    pub async fn connect_http(&self, tcp: TcpStream, name: &str) -> io::Result<Connection> {
+        match self.current() {
+            Some(configs) => Connection::to_server(tcp, configs.http1_client, name.to_owned()).await,
+            None => Ok(Connection::plain(tcp)),
+        }
     }
 
     /// The sender of `request`, as its certificate identifies it.

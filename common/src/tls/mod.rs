@@ -1,4 +1,4 @@
-//! Mutual TLS for gRPC between the platform's processes, with the platform's own certificate authority.
+//! Mutual TLS between the platform's processes, with the platform's own certificate authority.
 //!
 //! Invariant: a certificate's DNS names identify its holder, such as `regional.eu.marquee.internal` for a
 //! regional process of `eu`. A claimed identity is checked against the certificate ([`Caller`]), never taken
@@ -34,7 +34,7 @@ impl Certificates {
         [&self.ca_file, &self.cert_file, &self.key_file]
     }
 
-    fn is_configured(&self) -> bool {
+    pub fn is_configured(&self) -> bool {
         self.files().iter().any(|file| !file.as_os_str().is_empty())
     }
 

@@ -25,6 +25,8 @@ const PROTOCOL: &[u8] = b"h2";
 pub struct TlsConfigs {
     pub server: Arc<ServerConfig>,
     pub client: Arc<ClientConfig>,
+    /// Like `client`, but does not offer HTTP/2.
+    pub http1_client: Arc<ClientConfig>,
     /// When the process's certificate expires, or an intermediate one before it; in seconds since 1970.
     pub expires_at: Option<u64>,
     /// When the last of the trusted authorities expires.
@@ -58,9 +60,16 @@ impl TlsConfigs {
             .with_safe_default_protocol_versions()?
             .with_root_certificates(roots)
             .with_client_auth_cert(chain, key)?;
+        let http1_client = Arc::new(client.clone());
         server.alpn_protocols = vec![PROTOCOL.to_vec()];
         client.alpn_protocols = vec![PROTOCOL.to_vec()];
-        Ok(Self { server: Arc::new(server), client: Arc::new(client), expires_at, authority_expires_at })
+        Ok(Self {
+            server: Arc::new(server),
+            client: Arc::new(client),
+            http1_client,
+            expires_at,
+            authority_expires_at,
+        })
     }
 
     fn read(files: &Certificates) -> anyhow::Result<Self> {

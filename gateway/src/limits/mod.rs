@@ -12,7 +12,7 @@ use std::time::Duration;
 use common::Problem;
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
 
-use crate::config::{Limits, Rate};
+use crate::config::{Config, Limits, Rate};
 use crate::identity::Caller;
 use crate::metrics::Metrics;
 use crate::routes::Class;
@@ -20,6 +20,7 @@ pub use bucket::Decision;
 use bucket::buckets;
 use local::LocalCounters;
 use shared::SharedCounters;
+pub use shared::redis_client;
 
 // draft-ietf-httpapi-ratelimit-headers
 const RATELIMIT_POLICY: HeaderName = HeaderName::from_static("ratelimit-policy");
@@ -33,10 +34,9 @@ pub struct RateLimiter {
 }
 
 impl RateLimiter {
-    pub fn new(limits: Limits, redis_url: &str, workers: usize, metrics: Metrics) -> anyhow::Result<Self> {
-        let timeout = Duration::from_millis(limits.redis_timeout_ms);
-        let shared = SharedCounters::new(redis_url, timeout, workers, metrics.clone())?;
-        Ok(Self { limits, shared, local: LocalCounters::default(), metrics })
+    pub fn new(config: &Config, workers: usize, metrics: Metrics) -> anyhow::Result<Self> {
+        let shared = SharedCounters::new(config, workers, metrics.clone())?;
+        Ok(Self { limits: config.limits.clone(), shared, local: LocalCounters::default(), metrics })
     }
 
     /// Counts a request that costs this many tokens, and decides whether it is allowed.

@@ -2,16 +2,19 @@
 //! and collects further requests for the next one. So a busy gateway makes few calls, and an idle one calls
 //! immediately.
 
+use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
+use anyhow::Context;
 use redis::aio::{ConnectionManager, ConnectionManagerConfig};
-use redis::{Client, RedisError, Script};
+use redis::{Client, RedisError, Script, TlsCertificates};
 use tokio::sync::{mpsc, oneshot};
 use tokio::time::error::Elapsed;
 
 use super::bucket::{Bucket, Decision};
+use crate::config::Config;
 use crate::metrics::Metrics;
 use crate::workers;
 
@@ -21,6 +24,16 @@ const PAUSE_AFTER_FAILURE: Duration = Duration::from_millis(500);
 const MAX_BATCH: usize = 64;
 /// The number of values that the script returns for each request.
 const FIELDS: usize = 5;
+
+/// A client of the Redis server at `url`. Unless `ca_file` is empty, it requires TLS and trusts only the authorities
+/// in that file.
+pub fn redis_client(url: &str, ca_file: &Path) -> anyhow::Result<Client> {
+    if ca_file.as_os_str().is_empty() {
+        return Ok(Client::open(url)?);
+    }
+    let pem = std::fs::read(ca_file).with_context(|| format!("cannot read {}", ca_file.display()))?;
+    Ok(Client::build_with_tls(url, TlsCertificates { client_tls: None, root_cert: Some(pem) })?)
+}
 
 /// One request's buckets. The response returns them if Redis made no decision.
 struct Check {
@@ -37,11 +50,11 @@ pub struct SharedCounters {
 
 impl SharedCounters {
     /// Connects on first use and reconnects automatically.
-    pub fn new(url: &str, timeout: Duration, workers: usize, metrics: Metrics) -> anyhow::Result<Self> {
+    pub fn new(config: &Config, workers: usize, metrics: Metrics) -> anyhow::Result<Self> {
         let redis = Redis {
-            client: Client::open(url)?,
+            client: redis_client(config.redis_url.reveal(), &config.redis_ca_file)?,
             script: Script::new(include_str!("gcra.lua")),
-            timeout,
+            timeout: Duration::from_millis(config.limits.redis_timeout_ms),
             started: Instant::now(),
             paused_until_ms: AtomicU64::new(0),
             metrics,

@@ -11,6 +11,7 @@ use std::time::Duration;
 
 use axum::body::Body;
 use common::http::DEADLINE;
+use common::tls::{Tls, names};
 use http::header;
 use http::uri::PathAndQuery;
 use http::{HeaderMap, HeaderValue, Method, Request, Response};
@@ -134,19 +135,20 @@ pub enum CallError {
 #[derive(Clone)]
 pub struct Client {
     connector: HttpConnector,
+    tls: Tls,
     /// A service that has not responded for this long has failed. A shorter timeout says nothing about the service.
     min_judged_time: Duration,
     metrics: Metrics,
 }
 
 impl Client {
-    pub fn new(config: &UpstreamConfig, metrics: Metrics) -> Self {
+    pub fn new(config: &UpstreamConfig, tls: Tls, metrics: Metrics) -> Self {
         let mut connector = HttpConnector::new();
         connector.set_nodelay(true);
         connector.set_connect_timeout(Some(Duration::from_millis(config.connect_timeout_ms)));
         // Retries and a body that arrives slowly use up a part of the deadline.
         let min_judged_time = Duration::from_millis(config.deadline_ms) / 3;
-        Self { connector, min_judged_time, metrics }
+        Self { connector, tls, min_judged_time, metrics }
     }
 
     pub fn metrics(&self) -> &Metrics {
@@ -275,6 +277,9 @@ impl Client {
             // Only a successful second attempt counts; if it fails, the first one decides.
             Ok(stream) = second => Ok(stream),
         };
+        let stream = stream.map_err(|error| CallError::Unreachable(describe(&error).0))?;
+        let name = upstream.region.as_ref().map_or_else(|| names::GLOBAL.to_owned(), names::regional);
+        let stream = self.tls.connect_http(stream.into_inner(), &name).await;
         let stream = stream.map_err(|error| CallError::Unreachable(describe(&error).0))?;
         Connection::handshake(stream).await.map_err(|error| CallError::Unreachable(describe(&error).0))
     }

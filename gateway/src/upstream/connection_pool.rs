@@ -12,11 +12,11 @@ use std::time::{Duration, Instant};
 
 use axum::body::Body;
 use bytes::Bytes;
+use common::tls;
 use http::{Request, Response};
 use hyper::body::{Body as _, Frame, Incoming, SizeHint};
 use hyper::client::conn::{TrySendError, http1};
 use hyper_util::rt::TokioIo;
-use tokio::net::TcpStream;
 use tokio::task::coop::unconstrained;
 
 use crate::workers;
@@ -30,12 +30,12 @@ pub struct Connection {
     sender: http1::SendRequest<Body>,
     /// `None` once the connection has ended. It is dropped at that moment, because dropping it wakes the futures that
     /// wait for it.
-    driver: Option<http1::Connection<TokioIo<TcpStream>, Body>>,
+    driver: Option<http1::Connection<TokioIo<tls::Connection>, Body>>,
 }
 
 impl Connection {
-    pub async fn handshake(stream: TokioIo<TcpStream>) -> hyper::Result<Box<Self>> {
-        let (sender, driver) = http1::handshake(stream).await?;
+    pub async fn handshake(stream: tls::Connection) -> hyper::Result<Box<Self>> {
+        let (sender, driver) = http1::handshake(TokioIo::new(stream)).await?;
         Ok(Box::new(Self { sender, driver: Some(driver) }))
     }
 

@@ -49,7 +49,10 @@ impl Upstream {
     pub fn new(region: Option<RegionName>, url: &str, capacity: Capacity) -> anyhow::Result<Self> {
         let uri: Uri = url.parse().with_context(|| format!("not a URL: {url}"))?;
         let scheme = uri.scheme().with_context(|| format!("the URL has no scheme: {url}"))?;
-        anyhow::ensure!(*scheme == Scheme::HTTP, "services are called over http:// only: {url}");
+        anyhow::ensure!(
+            *scheme == Scheme::HTTP,
+            "the URL must start with http://, also with `upstream.tls`: {url}"
+        );
         let authority = uri.authority().with_context(|| format!("the URL has no host: {url}"))?.clone();
         Ok(Self {
             region,

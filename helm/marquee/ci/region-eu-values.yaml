@@ -56,3 +56,7 @@ prometheusRule:
   scope: release
 dashboard:
   enabled: true
+postgres:
+  caSecret: postgres-ca
+redis:
+  caSecret: redis-ca

@@ -17,6 +17,7 @@ ops_listen = "0.0.0.0:9090"
 log_format = {{ .Values.logFormat | toJson }}
 issuer = {{ .Values.issuer | toJson }}
 regions = {{ include "marquee.regionNames" . }}
+require_tls = {{ eq .Values.peerTls.http "required" }}
 access_token_secs = {{ int .Values.globalService.accessTokenSecs }}
 refresh_token_secs = {{ int .Values.globalService.refreshTokenSecs }}
 
@@ -45,6 +46,12 @@ global_url = {{ .Values.globalUrl | toJson }}
 global_grpc_url = {{ .Values.globalGrpcUrl | toJson }}
 registry_urls = {{ include "marquee.registryUrls" . }}
 trusted_proxies = {{ .Values.gateway.trustedProxies | toJson }}
+{{- if .Values.redis.caSecret }}
+redis_ca_file = "/etc/marquee-ca/ca.crt"
+{{- end }}
+
+[upstream]
+tls = {{ ne .Values.peerTls.http "accepted" }}
 
 [server]
 max_connections = {{ include "marquee.maxConnections" . }}
@@ -75,6 +82,7 @@ log_format = {{ .Values.logFormat | toJson }}
 issuer = {{ .Values.issuer | toJson }}
 global_grpc_url = {{ .Values.globalGrpcUrl | toJson }}
 registry_urls = {{ include "marquee.registryUrls" . }}
+require_tls = {{ eq .Values.peerTls.http "required" }}
 hold_secs = {{ int .Values.regional.holdSecs }}
 notices = {{ .Values.regional.notices }}
 

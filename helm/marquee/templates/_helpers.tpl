@@ -67,6 +67,14 @@ helm.sh/chart: {{ printf "%s-%s" (index . 0).Chart.Name (index . 0).Chart.Versio
       key: {{ index . 2 }}
 {{- end -}}
 
+{{/* The name of a Secret → a volume with its authority's certificate, and without any private key in it */}}
+{{- define "marquee.caVolume" -}}
+- name: ca
+  secret:
+    secretName: {{ . }}
+    items: [{ key: ca.crt, path: ca.crt }]
+{{- end -}}
+
 {{- define "marquee.postgresEnv" -}}
 {{- $secret := .Values.postgres.existingSecret | default (printf "%s-postgres" (include "marquee.fullname" .)) -}}
 {{ include "marquee.secretEnv" (list "MARQUEE_POSTGRES_URL" $secret .Values.postgres.key) }}

@@ -5,6 +5,7 @@
 {{- $values := index $root.Values (include "marquee.valuesKey" $component) -}}
 {{- $grpc := ne $component "gateway" -}}
 {{- $http := ne $component "raft" -}}
+{{- $ca := get (dict "gateway" $root.Values.redis.caSecret "global" $root.Values.postgres.caSecret "regional" $root.Values.postgres.caSecret) $component -}}
 metadata:
   labels:
     {{- include "marquee.labels" . | nindent 4 }}
@@ -90,6 +91,9 @@ spec:
       volumeMounts:
         - { name: config, mountPath: /etc/marquee, readOnly: true }
         - { name: tls, mountPath: /etc/marquee-tls, readOnly: true }
+        {{- if $ca }}
+        - { name: ca, mountPath: /etc/marquee-ca, readOnly: true }
+        {{- end }}
         {{- if eq $component "raft" }}
         - { name: data, mountPath: /data }
         {{- end }}
@@ -101,6 +105,9 @@ spec:
       secret:
         secretName: {{ include "marquee.tlsSecret" . }}
         defaultMode: 0440
+    {{- with $ca }}
+    {{- include "marquee.caVolume" . | nindent 4 }}
+    {{- end }}
 {{- end -}}
 
 {{- define "marquee.containerSecurity" -}}

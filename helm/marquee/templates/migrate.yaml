@@ -44,3 +44,9 @@ spec:
             {{- include "marquee.containerSecurity" . | nindent 12 }}
           resources:
             {{- toYaml .Values.migrate.resources | nindent 12 }}
+      {{- with .Values.postgres.caSecret }}
+          volumeMounts:
+            - { name: ca, mountPath: /etc/marquee-ca, readOnly: true }
+      volumes:
+        {{- include "marquee.caVolume" . | nindent 8 }}
+      {{- end }}
