@@ -35,8 +35,9 @@ def jobs_need_nothing_of_the_chart(manifests):
         if spec.get("serviceAccountName", "default") != "default":
             yield f"{name}: uses the ServiceAccount {spec['serviceAccountName']}"
         for volume in spec.get("volumes", []):
-            secret = volume.get("secret", {}).get("secretName")
-            if not secret or ("Secret", secret) in own:
+            sources = [source.get("secret", {}) for source in volume.get("projected", {}).get("sources", [volume])]
+            secrets = [source.get("secretName") or source.get("name") for source in sources]
+            if any(not secret or ("Secret", secret) in own for secret in secrets):
                 yield f"{name}: the volume {volume['name']} is not a Secret of the user"
         for container in spec["containers"]:
             for variable in container.get("env", []):

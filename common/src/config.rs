@@ -2,35 +2,14 @@
 //! `MARQUEE_`, `__` between levels: `MARQUEE_POSTGRES__URL`). It is checked at start, and all invalid fields
 //! are reported together.
 
-use std::fmt;
 use std::path::Path;
 
 use figment::Figment;
 use figment::providers::{Env, Format, Serialized, Toml};
+use serde::Serialize;
 use serde::de::DeserializeOwned;
-use serde::{Deserialize, Serialize};
 
-/// A value that is never printed in logs or errors.
-#[derive(Clone, Default, Deserialize, Serialize, PartialEq, Eq)]
-#[serde(transparent)]
-pub struct Secret(String);
-
-impl Secret {
-    pub fn new(text: impl Into<String>) -> Self {
-        Self(text.into())
-    }
-
-    /// The secret value. The name makes every use easy to find in a review.
-    pub fn reveal(&self) -> &str {
-        &self.0
-    }
-}
-
-impl fmt::Debug for Secret {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(if self.0.is_empty() { "(unset)" } else { "(secret)" })
-    }
-}
+pub use crate::secret::Secret;
 
 /// The problems of a configuration, one line each.
 #[derive(Debug, thiserror::Error)]
@@ -96,6 +75,8 @@ pub mod check {
 
 #[cfg(test)]
 mod tests {
+    use serde::Deserialize;
+
     use super::*;
 
     #[derive(Debug, Default, Serialize, Deserialize)]

@@ -25,6 +25,7 @@ pub mod proto;
 pub mod region;
 pub mod rendezvous;
 pub mod seal;
+mod secret;
 pub mod telemetry;
 pub mod text;
 pub mod timeouts;

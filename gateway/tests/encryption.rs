@@ -104,7 +104,10 @@ async fn requests_are_counted_in_a_redis_that_requires_tls() {
 
     let eu = FakeService::ok("eu").await;
     let mut config = config(&[("eu", eu.url())]).await;
-    config.redis_url = Secret::new(&url);
+    // As during a change of the password, only the second URL is valid.
+    let urls = folder.path().join("urls");
+    std::fs::write(&urls, format!("rediss://:former@{address}\n{url}\n")).unwrap();
+    config.redis_url = Secret::from_setting(&format!("file:{}", urls.display())).unwrap();
     config.redis_ca_file = files.ca_file.clone();
     config.limits.redis_timeout_ms = 5_000;
     // A key expires when its bucket is full again.

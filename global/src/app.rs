@@ -53,7 +53,7 @@ impl Deref for App {
 
 impl App {
     pub fn new(config: Config) -> anyhow::Result<Self> {
-        let url = config.postgres_url.reveal();
+        let url = &config.postgres_url.reveal_setting();
         let pool = migrations::pool(url, POOL_SIZE)?;
         // A separate pool: handlers wait for the feed while they may hold connections, so the feed must not
         // need one of theirs.

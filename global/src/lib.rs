@@ -133,7 +133,7 @@ pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> 
 /// `marquee global rotate-keys`: creates a signing key and returns its id. Running services receive the key
 /// through the feed.
 pub async fn rotate_keys(config: &Config, drop_others: bool) -> anyhow::Result<String> {
-    let pool = migrations::pool(config.postgres_url.reveal(), 1)?;
+    let pool = migrations::pool(&config.postgres_url.reveal_setting(), 1)?;
     migrations::Schema::Global.check(&pool).await?;
     let sealing = SealingKey::from_text(config.master_key.reveal()).map_err(anyhow::Error::msg)?;
     let keys = keys::KeyRing::new(sealing);

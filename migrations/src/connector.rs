@@ -8,6 +8,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use anyhow::Context;
+use common::config::Secret;
 use deadpool_postgres::{ConfigConnectImpl, Connect};
 use percent_encoding::percent_decode_str;
 use rustls::pki_types::CertificateDer;
@@ -15,6 +16,7 @@ use rustls::pki_types::pem::PemObject;
 use rustls::{ClientConfig, RootCertStore};
 use tokio::task::JoinHandle;
 use tokio_postgres::config::SslMode;
+use tokio_postgres::error::SqlState;
 use tokio_postgres::{Client, Config, Error, NoTls};
 use tokio_postgres_rustls::MakeRustlsConnect;
 
@@ -22,17 +24,18 @@ use tokio_postgres_rustls::MakeRustlsConnect;
 type Connected = Result<(Client, JoinHandle<()>), Error>;
 
 pub struct Connector {
-    url: String,
-    last_valid: Mutex<Settings>,
+    urls: Secret,
+    last_valid: Mutex<Vec<Settings>>,
 }
 
 impl Connector {
     pub fn new(url: &str) -> anyhow::Result<Self> {
-        Ok(Self { last_valid: Mutex::new(Settings::of(url)?), url: url.to_owned() })
+        let urls = Secret::from_setting(url)?;
+        Ok(Self { last_valid: Mutex::new(Settings::of_all(&urls)?), urls })
     }
 
-    fn current(&self) -> Settings {
-        let read = Settings::of(&self.url);
+    fn current(&self) -> Vec<Settings> {
+        let read = Settings::of_all(&self.urls);
         let mut last_valid = self.last_valid.lock().expect("no code panics while holding it");
         match read {
             Ok(settings) => *last_valid = settings,
@@ -46,8 +49,22 @@ impl Connector {
 
 impl Connect for Connector {
     fn connect(&self, _: &Config) -> Pin<Box<dyn Future<Output = Connected> + Send + '_>> {
-        Box::pin(self.current().connect())
+        let mut all = self.current();
+        Box::pin(async move {
+            loop {
+                match all.remove(0).connect().await {
+                    Err(error) if !all.is_empty() && rejects_credentials(&error) => {}
+                    connected => return connected,
+                }
+            }
+        })
     }
+}
+
+/// Only then is the next URL tried: further URLs are other credentials, not standby servers.
+fn rejects_credentials(error: &Error) -> bool {
+    let codes = [SqlState::INVALID_PASSWORD, SqlState::INVALID_AUTHORIZATION_SPECIFICATION];
+    error.code().is_some_and(|code| codes.contains(code))
 }
 
 /// What one URL specifies.
@@ -58,6 +75,10 @@ struct Settings {
 }
 
 impl Settings {
+    fn of_all(urls: &Secret) -> anyhow::Result<Vec<Self>> {
+        urls.reveal_all().iter().map(String::as_str).map(Self::of).collect()
+    }
+
     fn of(url: &str) -> anyhow::Result<Self> {
         let (url, ca_file) = split_ca_file(url);
         let mut config = deadpool_postgres::Config::new();

@@ -65,3 +65,24 @@ async fn tls_verifies_the_authority_and_the_host() {
     fs::write(&ca_file, Authority::new().unwrap().pem()).unwrap();
     assert!(!connects(&verified).await, "the file is read again");
 }
+
+#[tokio::test]
+async fn a_pool_connects_at_every_step_of_a_password_change() {
+    let server = TestPostgres::start();
+    let url = server.url("postgres");
+    protect(&url, &Authority::new().unwrap(), "host").await;
+    let [old, new] = [":first@", ":second@"].map(|password| url.replace('@', password));
+    let file = tempfile::NamedTempFile::new().unwrap();
+    fs::write(file.path(), &old).unwrap();
+    let changing = pool(&format!("file:{}", file.path().display()), 1).unwrap();
+    assert!(connects(&changing).await);
+
+    fs::write(file.path(), format!("{old}\n{new}\n")).unwrap();
+    assert!(connects(&changing).await);
+    let admin = pool(&old, 1).unwrap().get().await.unwrap();
+    admin.batch_execute("ALTER ROLE marquee PASSWORD 'second'").await.unwrap();
+    assert!(!connects(&pool(&old, 1).unwrap()).await);
+    assert!(connects(&changing).await);
+    fs::write(file.path(), &new).unwrap();
+    assert!(connects(&changing).await);
+}

@@ -134,7 +134,8 @@ fn oldest_program(name: &str) -> i32 {
     name.rsplit_once("_after_").and_then(|(_, version)| version.parse().ok()).unwrap_or(0)
 }
 
-/// Creates a connection pool with timeouts, an application name, and `synchronous_commit` always on.
+/// Creates a connection pool with timeouts, an application name, and `synchronous_commit` always on. `url` may be
+/// `file:PATH`, as every [`common::config::Secret`].
 pub fn pool(url: &str, max_size: usize) -> anyhow::Result<Pool> {
     pool_with(url, max_size, None)
 }

@@ -142,8 +142,8 @@ async fn serve(config: Config, needs: [Dependency; 4], stop: CancellationToken) 
     let listener = tokio::net::TcpListener::bind(&config.listen).await.context("cannot bind `listen`")?;
     let replication = engine::run::bind(&config.replication.listen).context("cannot bind the peers' port")?;
     let guard = Guard::default();
-    let (url, connections) = (config.postgres_url.reveal(), config.postgres_connections);
-    let pool = migrations::pool_with(url, connections, Some(guard.hook()))?;
+    let (url, connections) = (config.postgres_url.reveal_setting(), config.postgres_connections);
+    let pool = migrations::pool_with(&url, connections, Some(guard.hook()))?;
     migrations::export_connections(&pool);
     let Some(()) = until(&stop, &postgres, || Schema::Regional.check(&pool)).await else { return Ok(()) };
     let authority = Authority::new(config.issuer.clone());
@@ -176,7 +176,7 @@ async fn serve(config: Config, needs: [Dependency; 4], stop: CancellationToken) 
     let keeper = Keeper {
         registry: registry.clone(),
         announced,
-        pool: migrations::pool_with(config.postgres_url.reveal(), 1, Some(guard.hook()))?,
+        pool: migrations::pool_with(&url, 1, Some(guard.hook()))?,
         guard: guard.clone(),
         caught_up: caught_up.clone(),
     };

@@ -2,12 +2,13 @@
 //! and collects further requests for the next one. So a busy gateway makes few calls, and an idle one calls
 //! immediately.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
 use anyhow::Context;
+use common::config::Secret;
 use redis::aio::{ConnectionManager, ConnectionManagerConfig};
 use redis::{Client, RedisError, Script, TlsCertificates};
 use tokio::sync::{mpsc, oneshot};
@@ -51,8 +52,11 @@ pub struct SharedCounters {
 impl SharedCounters {
     /// Connects on first use and reconnects automatically.
     pub fn new(config: &Config, workers: usize, metrics: Metrics) -> anyhow::Result<Self> {
+        // Invalid settings fail the start, not the first request.
+        redis_client(config.redis_url.reveal(), &config.redis_ca_file)?;
         let redis = Redis {
-            client: redis_client(config.redis_url.reveal(), &config.redis_ca_file)?,
+            urls: config.redis_url.clone(),
+            ca_file: config.redis_ca_file.clone(),
             script: Script::new(include_str!("gcra.lua")),
             timeout: Duration::from_millis(config.limits.redis_timeout_ms),
             started: Instant::now(),
@@ -80,8 +84,14 @@ impl SharedCounters {
     }
 }
 
+struct Connection {
+    manager: ConnectionManager,
+    url: String,
+}
+
 struct Redis {
-    client: Client,
+    urls: Secret,
+    ca_file: PathBuf,
     script: Script,
     timeout: Duration,
     started: Instant,
@@ -91,13 +101,31 @@ struct Redis {
 }
 
 impl Redis {
-    async fn run(self: Arc<Self>, mut checks: mpsc::UnboundedReceiver<Check>) {
+    fn connection(&self, url: &str) -> anyhow::Result<Connection> {
         let config = ConnectionManagerConfig::new()
             .set_number_of_retries(1)
             .set_max_delay(Duration::from_millis(100))
             .set_connection_timeout(Some(Duration::from_millis(500)))
             .set_response_timeout(Some(self.timeout));
-        let mut connection = match ConnectionManager::new_lazy_with_config(self.client.clone(), config) {
+        let manager = ConnectionManager::new_lazy_with_config(redis_client(url, &self.ca_file)?, config)?;
+        Ok(Connection { manager, url: url.to_owned() })
+    }
+
+    /// Changes to the next of the present URLs, because the password may have been changed.
+    fn use_next_url(&self, connection: &mut Connection, cause: &RedisError) {
+        let urls = self.urls.reveal_all();
+        let next = urls.iter().position(|url| *url == connection.url).map_or(0, |at| (at + 1) % urls.len());
+        // The manager does not reconnect by itself after Redis has rejected its password.
+        if urls[next] != connection.url || cause.kind() == redis::ErrorKind::AuthenticationFailed {
+            match self.connection(&urls[next]) {
+                Ok(other) => *connection = other,
+                Err(error) => tracing::error!(%error, "cannot create a connection to Redis"),
+            }
+        }
+    }
+
+    async fn run(self: Arc<Self>, mut checks: mpsc::UnboundedReceiver<Check>) {
+        let mut connection = match self.connection(self.urls.reveal()) {
             Ok(connection) => connection,
             Err(error) => {
                 // Returning closes the queue, and `check` then returns the buckets.
@@ -115,7 +143,7 @@ impl Redis {
     }
 
     /// One decision for each check, or none at all.
-    async fn decide(&self, connection: &mut ConnectionManager, batch: &[Check]) -> Vec<Decision> {
+    async fn decide(&self, connection: &mut Connection, batch: &[Check]) -> Vec<Decision> {
         // Another worker's call may have failed while these checks were queued.
         if self.is_paused() {
             return Vec::new();
@@ -127,8 +155,14 @@ impl Redis {
                 call.key(key).arg(1_000_000 / u64::from(rate.per_sec)).arg(rate.burst);
             }
         }
-        let result = tokio::time::timeout(self.timeout, call.invoke_async::<Vec<u64>>(connection)).await;
+        let result =
+            tokio::time::timeout(self.timeout, call.invoke_async::<Vec<u64>>(&mut connection.manager)).await;
         self.record(&result);
+        if let Ok(Err(error)) = &result
+            && !error.is_timeout()
+        {
+            self.use_next_url(connection, error);
+        }
         let Ok(Ok(values)) = result else { return Vec::new() };
         let values = values.chunks_exact(FIELDS);
         batch.iter().zip(values).filter_map(|(check, values)| decision(&check.buckets, values)).collect()

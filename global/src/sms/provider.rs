@@ -71,7 +71,7 @@ struct Http {
 impl Provider for Http {
     async fn send(&self, message: Message<'_>) -> Result<(), SendError> {
         let body = body(&self.sender, &message);
-        let answered = self.client.post(self.api_key.reveal(), message.id, body).await;
+        let answered = self.client.post(&self.api_key.reveal_current(), message.id, body).await;
         // Errors contain only the status, since the body of the answer may repeat the phone number.
         match answered {
             Ok(status) if status.is_success() => Ok(()),

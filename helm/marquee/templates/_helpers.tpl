@@ -75,6 +75,34 @@ helm.sh/chart: {{ printf "%s-%s" (index . 0).Chart.Name (index . 0).Chart.Versio
     items: [{ key: ca.crt, path: ca.crt }]
 {{- end -}}
 
+{{/* Environment variables as YAML → the same, but those from Secrets name a file, which Kubernetes updates in a running pod */}}
+{{- define "marquee.envWithFiles" -}}
+{{- $env := list -}}
+{{- range fromYamlArray . -}}
+{{- if dig "valueFrom" "secretKeyRef" "" . -}}
+{{- $env = append $env (dict "name" .name "value" (printf "file:/etc/marquee-secrets/%s" .name)) -}}
+{{- else -}}
+{{- $env = append $env . -}}
+{{- end -}}
+{{- end -}}
+{{- toYaml $env -}}
+{{- end -}}
+
+{{/* Environment variables as YAML → the volume with these files */}}
+{{- define "marquee.secretsVolume" -}}
+- name: secrets
+  projected:
+    defaultMode: 0440
+    sources:
+      {{- range $variable := fromYamlArray . }}
+      {{- with dig "valueFrom" "secretKeyRef" "" $variable }}
+      - secret:
+          name: {{ .name }}
+          items: [{ key: {{ .key | quote }}, path: {{ $variable.name }} }]
+      {{- end }}
+      {{- end }}
+{{- end -}}
+
 {{- define "marquee.postgresEnv" -}}
 {{- $secret := .Values.postgres.existingSecret | default (printf "%s-postgres" (include "marquee.fullname" .)) -}}
 {{ include "marquee.secretEnv" (list "MARQUEE_POSTGRES_URL" $secret .Values.postgres.key) }}

@@ -55,7 +55,7 @@ spec:
       imagePullPolicy: {{ $root.Values.image.pullPolicy }}
       args: [{{ $component }}, --config, /etc/marquee/{{ $component }}.toml]
       env:
-        {{- include "marquee.env" . | trim | nindent 8 }}
+        {{- include "marquee.env" . | include "marquee.envWithFiles" | nindent 8 }}
         {{- with $values.extraEnv }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
@@ -96,6 +96,8 @@ spec:
         {{- end }}
         {{- if eq $component "raft" }}
         - { name: data, mountPath: /data }
+        {{- else }}
+        - { name: secrets, mountPath: /etc/marquee-secrets, readOnly: true }
         {{- end }}
   volumes:
     - name: config
@@ -105,6 +107,9 @@ spec:
       secret:
         secretName: {{ include "marquee.tlsSecret" . }}
         defaultMode: 0440
+    {{- if ne $component "raft" }}
+    {{- include "marquee.env" . | include "marquee.secretsVolume" | nindent 4 }}
+    {{- end }}
     {{- with $ca }}
     {{- include "marquee.caVolume" . | nindent 4 }}
     {{- end }}

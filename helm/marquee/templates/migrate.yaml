@@ -39,14 +39,18 @@ spec:
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           args: [migrate, {{ .Values.role }}]
           env:
-            {{- include "marquee.postgresEnv" . | nindent 12 }}
+            {{- include "marquee.postgresEnv" . | include "marquee.envWithFiles" | nindent 12 }}
           securityContext:
             {{- include "marquee.containerSecurity" . | nindent 12 }}
           resources:
             {{- toYaml .Values.migrate.resources | nindent 12 }}
-      {{- with .Values.postgres.caSecret }}
           volumeMounts:
+            - { name: secrets, mountPath: /etc/marquee-secrets, readOnly: true }
+            {{- if .Values.postgres.caSecret }}
             - { name: ca, mountPath: /etc/marquee-ca, readOnly: true }
+            {{- end }}
       volumes:
+        {{- include "marquee.postgresEnv" . | include "marquee.secretsVolume" | nindent 8 }}
+        {{- with .Values.postgres.caSecret }}
         {{- include "marquee.caVolume" . | nindent 8 }}
-      {{- end }}
+        {{- end }}

@@ -254,7 +254,7 @@ impl HttpProvider {
         request: reqwest::RequestBuilder,
     ) -> Result<Option<T>, ProviderError> {
         let unknown = |error: reqwest::Error| ProviderError::Unknown(error.without_url().to_string());
-        let response = request.bearer_auth(self.api_key.reveal()).send().await.map_err(unknown)?;
+        let response = request.bearer_auth(self.api_key.reveal_current()).send().await.map_err(unknown)?;
         match error_of(response.status(), response.headers()) {
             Some(error) => Err(error),
             None if response.status() == StatusCode::NOT_FOUND => Ok(None),

@@ -41,8 +41,9 @@ pub async fn receive(
             (app.provider.has_signed(&headers, &body, now), super::stripe::PAYMENT_IN_EVENT)
         }
         ("test", ProviderName::Test) => {
-            let secret = SigningSecret::parse(app.config.payments.webhook_secret.reveal());
-            (secret.map_err(Problem::internal)?.verify(&headers, &body, now), "/charge/id")
+            let texts = app.config.payments.webhook_secret.reveal_all();
+            let mut secrets = texts.iter().filter_map(|text| SigningSecret::parse(text).ok());
+            (secrets.any(|secret| secret.verify(&headers, &body, now)), "/charge/id")
         }
         _ => return Err(Problem::not_found("payment provider")),
     };

@@ -79,7 +79,7 @@ impl Client {
     ) -> Result<T, ProviderError> {
         let exchange = async {
             let request = request
-                .header(header::AUTHORIZATION, format!("Bearer {}", self.key.reveal()))
+                .header(header::AUTHORIZATION, format!("Bearer {}", self.key.reveal_current()))
                 .header("stripe-version", API_VERSION)
                 .body(Full::from(body))?;
             let (head, body) = self.http.request(request).await?.into_parts();
