@@ -23,6 +23,12 @@ pub enum Command {
     Ctl(Ctl),
     /// Migrate a database to the current schema; its URL is read from MARQUEE_POSTGRES_URL
     Migrate { kind: Database },
+    /// Encrypt the keys in a service's database with the first value of its master key
+    Reseal {
+        kind: Database,
+        #[command(flatten)]
+        service: Service,
+    },
     /// Import data through the API
     Import {
         #[command(subcommand)]

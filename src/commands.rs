@@ -29,6 +29,7 @@ pub async fn run(command: Command) -> anyhow::Result<()> {
         Command::Up(up) => run_platform(up).await,
         Command::Ctl(ctl) => run_ctl(ctl).await,
         Command::Migrate { kind } => migrate(kind).await,
+        Command::Reseal { kind, service } => reseal(kind, service.config.as_deref()).await,
         Command::Import { what: Import::Movies { file, charset, data, url } } => {
             import_movies(&file, charset.as_deref(), &data, url).await
         }
@@ -171,6 +172,15 @@ async fn migrate(kind: Database) -> anyhow::Result<()> {
             "the schema has version {found}, and this program knows version {known}; it can run on it, and nothing was changed"
         ),
     }
+    Ok(())
+}
+
+async fn reseal(kind: Database, config: Option<&Path>) -> anyhow::Result<()> {
+    let resealed = match kind {
+        Database::Global => global::reseal(&common::config::load(config)?).await?,
+        Database::Regional => regional::reseal(&common::config::load(config)?).await?,
+    };
+    println!("{resealed} keys are now encrypted with the first value of the master key");
     Ok(())
 }
 

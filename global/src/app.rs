@@ -52,13 +52,12 @@ impl Deref for App {
 }
 
 impl App {
-    pub fn new(config: Config) -> anyhow::Result<Self> {
+    pub fn new(config: Config, sealing: SealingKey) -> anyhow::Result<Self> {
         let url = &config.postgres_url.reveal_setting();
         let pool = migrations::pool(url, POOL_SIZE)?;
         // A separate pool: handlers wait for the feed while they may hold connections, so the feed must not
         // need one of theirs.
         let feed_pool = migrations::pool(url, FEED_POOL_SIZE)?;
-        let sealing = SealingKey::from_text(config.master_key.reveal()).map_err(anyhow::Error::msg)?;
         Ok(Self(Arc::new(Inner {
             authority: Authority::new(config.issuer.clone()),
             keys: Arc::new(KeyRing::new(sealing.clone())),

@@ -18,7 +18,7 @@ const PUBLISHED_BEFORE_USE: Duration = Duration::from_secs(60);
 /// The current key and its predecessor are always published.
 const MIN_PUBLISHED: i64 = 2;
 const MAX_CLOCK_SKEW_SECS: f64 = 60.0;
-const SEAL_CONTEXT: &str = "access-token-key";
+pub const SEAL_CONTEXT: &str = "access-token-key";
 
 struct StoredKey {
     key: SigningKey,

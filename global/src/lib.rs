@@ -17,6 +17,7 @@ mod jwks;
 mod keys;
 mod language;
 mod mail;
+mod master_key;
 mod message_limits;
 mod metrics;
 mod movies;
@@ -48,6 +49,7 @@ use tonic::transport::server::TcpIncoming;
 
 pub use config::{BootstrapAdmin, Config};
 pub use mail::MailConfig;
+pub use master_key::reseal;
 pub use passwords::Argon2Config;
 pub use sms::SmsConfig;
 
@@ -69,11 +71,14 @@ pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> 
 
     let transport = mail::transport::Transport::new(&config.mail)?.map(Arc::new);
     let sms_provider = sms::provider::from_config(&config.sms)?;
-    let app = App::new(config)?;
-    migrations::export_connections(&app.pool);
-    if !start::wait_for_schema(&app, &schema, &inner).await? {
+    let pool = migrations::pool(&config.postgres_url.reveal_setting(), 1)?;
+    if !start::wait_for_schema(&pool, &schema, &inner).await? {
         return Ok(());
     }
+    let sealing = master_key::load(&pool, &config.master_key).await?;
+    drop(pool);
+    let app = App::new(config, sealing)?;
+    migrations::export_connections(&app.pool);
     start::seed(&app).await?;
 
     let tasks = TaskTracker::new();
@@ -135,7 +140,7 @@ pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> 
 pub async fn rotate_keys(config: &Config, drop_others: bool) -> anyhow::Result<String> {
     let pool = migrations::pool(&config.postgres_url.reveal_setting(), 1)?;
     migrations::Schema::Global.check(&pool).await?;
-    let sealing = SealingKey::from_text(config.master_key.reveal()).map_err(anyhow::Error::msg)?;
+    let sealing = SealingKey::master(&config.master_key).map_err(anyhow::Error::msg)?;
     let keys = keys::KeyRing::new(sealing);
     // Fails on a wrong master key, before a key is stored that the running services could not open.
     keys.reload(&pool).await?;

@@ -19,6 +19,8 @@ use crate::feed::store::{self, FullState};
 
 /// Shows go on sale in advance, and a region may be disconnected for long.
 const MONTHS_AHEAD: u16 = 36;
+/// Followed by the month, this is the context in which a month's key is sealed.
+pub const CONTEXT_PREFIX: &str = "month-key ";
 
 /// Derives an account's key. Neither the salt nor the master key is sufficient alone.
 pub fn derive(sealing: &SealingKey, user: UserId, salt: Uuid) -> SealingKey {
@@ -90,5 +92,5 @@ pub async fn month_keys(db: &impl GenericClient, sealing: &SealingKey) -> Result
 }
 
 fn context(month: u16) -> String {
-    format!("month-key {month}")
+    format!("{CONTEXT_PREFIX}{month}")
 }

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use common::ops::Dependency;
 use common::{UserId, text};
+use deadpool_postgres::Pool;
 use migrations::Schema;
 use tokio_util::sync::CancellationToken;
 
@@ -19,14 +20,14 @@ const RETRY: Duration = Duration::from_millis(500);
 /// Waits until Postgres is reachable; fails when its schema does not match this program. Returns false when
 /// `stop` was cancelled.
 pub async fn wait_for_schema(
-    app: &App,
+    pool: &Pool,
     schema: &Dependency,
     stop: &CancellationToken,
 ) -> anyhow::Result<bool> {
     loop {
-        match app.pool.get().await {
-            Ok(_) => {
-                Schema::Global.check(&app.pool).await.inspect_err(|e| schema.down(e.to_string()))?;
+        match pool.get().await.map(drop) {
+            Ok(()) => {
+                Schema::Global.check(pool).await.inspect_err(|e| schema.down(e.to_string()))?;
                 schema.up();
                 return Ok(true);
             }

@@ -10,6 +10,7 @@ use std::ops::DerefMut;
 use std::time::Duration;
 
 use common::metrics::register_computed;
+use common::seal::SealingKey;
 use deadpool_postgres::{
     Hook, Manager, ManagerConfig, Object, Pool, PoolConfig, RecyclingMethod, Runtime, Timeouts,
 };
@@ -156,6 +157,28 @@ pub fn pool_with(url: &str, max_size: usize, on_connect: Option<Hook>) -> anyhow
         builder = builder.post_create(hook);
     }
     Ok(builder.build()?)
+}
+
+/// Seals the values of a column again, with the first value of the master key, and returns their number. `context` is
+/// an SQL expression for the context of a row's value.
+pub async fn reseal(
+    pool: &Pool,
+    key: &SealingKey,
+    table: &str,
+    column: &str,
+    context: &str,
+) -> anyhow::Result<u64> {
+    let client = pool.get().await?;
+    let select = format!("SELECT {column}, ({context})::text FROM {table} WHERE {column} IS NOT NULL");
+    // A value that a service has replaced in the meantime stays.
+    let update = format!("UPDATE {table} SET {column} = $2 WHERE {column} = $1");
+    let mut resealed = 0;
+    for row in client.query(&select, &[]).await? {
+        let (old, context): (Vec<u8>, String) = (row.get(0), row.get(1));
+        let new = key.seal(&context, &key.open(&context, &old)?);
+        resealed += client.execute(&update, &[&old, &new]).await?;
+    }
+    Ok(resealed)
 }
 
 /// Exports the number of the pool's connections by state. For the pool that a service's requests use.

@@ -70,7 +70,7 @@ pub struct FeedStore {
     pub month_keys: MonthKeys,
 }
 
-const MONTH_KEYS: &str = "month-keys";
+pub(crate) const MONTH_KEYS: &str = "month-keys";
 
 impl FeedStore {
     /// Loads the stored month keys at boot, as [`load_stored`] does for policy, signing keys and revocations.

@@ -17,6 +17,7 @@ pub mod forward;
 mod gift_codes;
 pub mod global_feed;
 pub mod halls;
+mod master_key;
 pub mod metrics;
 pub mod movies;
 pub mod notices;
@@ -60,6 +61,7 @@ use utoipa_axum::router::OpenApiRouter;
 
 use app::{App, AppDeps};
 pub use config::Config;
+pub use master_key::reseal;
 use projection::ReadModels;
 
 /// How long open requests may take after the shutdown has begun.
@@ -147,7 +149,7 @@ async fn serve(config: Config, needs: [Dependency; 4], stop: CancellationToken) 
     migrations::export_connections(&pool);
     let Some(()) = until(&stop, &postgres, || Schema::Regional.check(&pool)).await else { return Ok(()) };
     let authority = Authority::new(config.issuer.clone());
-    let sealing = SealingKey::from_text(config.master_key.reveal()).map_err(anyhow::Error::msg)?;
+    let sealing = SealingKey::master(&config.master_key).map_err(anyhow::Error::msg)?;
     let month_keys = MonthKeys::default();
     let kept = global_feed::FeedStore {
         pool: pool.clone(),

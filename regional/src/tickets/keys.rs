@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 const TYPE: &str = "ticket+jwt";
 const AUDIENCE: &str = "marquee-ticket";
 /// The context for which the ticket key is encrypted.
-const CONTEXT: &str = "ticket-key";
+pub(crate) const CONTEXT: &str = "ticket-key";
 
 /// The claims of a ticket's token. They contain no name and no price, so a lost ticket reveals only a seat.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]

@@ -219,10 +219,9 @@ mod tests {
         let postgres = TestPostgres::shared();
         let config = Config {
             postgres_url: Secret::new(postgres.create_migrated("global", Schema::Global).await),
-            master_key: Secret::new("a master key for tests only"),
             ..Config::default()
         };
-        let app = App::new(config).unwrap();
+        let app = App::new(config, SealingKey::generate()).unwrap();
         let db = app.db().await.unwrap();
         let origin = Origin::new(&app.sealing, "203.0.113.1", "ann@marquee.example");
         let (unused, used) = (UserId::new(), UserId::new());
