@@ -104,8 +104,9 @@ def config_fields(service):
     enough to find a misspelt name."""
     sources = [p for p in (HERE.parent / service / "src").rglob("*.rs") if re.search(r"^pub struct \w*Config ", p.read_text(), re.M)]
     if sources:
-        # The `peer_tls` settings, which all services share.
+        # The settings `peer_tls` and `otlp`, which the services share.
         sources.append(HERE.parent / "common" / "src" / "tls" / "mod.rs")
+        sources.append(HERE.parent / "common" / "src" / "telemetry" / "otlp.rs")
     return {name for source in sources for name in re.findall(r"^\s*pub (\w+):", source.read_text(), re.M)}
 
 

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use common::RegionName;
 use common::config::{Secret, check};
-use common::telemetry::LogFormat;
+use common::telemetry::{LogFormat, Otlp};
 use common::tls::Certificates;
 use serde::{Deserialize, Serialize};
 
@@ -40,6 +40,7 @@ pub struct Config {
     pub limits: Limits,
     pub upstream: UpstreamConfig,
     pub log_format: LogFormat,
+    pub otlp: Otlp,
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -204,6 +205,7 @@ impl Default for Config {
             limits: Limits::default(),
             upstream: UpstreamConfig::default(),
             log_format: LogFormat::default(),
+            otlp: Otlp::default(),
         }
     }
 }
@@ -295,6 +297,7 @@ impl common::config::Config for Config {
         if self.upstream.tls && !self.peer_tls.is_configured() {
             problems.push("`upstream.tls` needs `peer_tls`".into());
         }
+        self.otlp.problems(&mut problems);
         self.peer_tls.problems(&mut problems, &[]);
         if self.tls.cert_file.is_empty() != self.tls.key_file.is_empty() {
             problems.push("`tls.cert_file` and `tls.key_file` belong together".into());

@@ -63,6 +63,7 @@ const MAX_FEED_WAIT: Duration = Duration::from_secs(10);
 
 /// Runs the gateway until `stop`, then finishes the requests under way.
 pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> {
+    config.otlp.start("gateway", config.region.as_str())?;
     let health = Health::default();
     let registry_dependency = health.needs("registry");
     let feed_dependency = health.needs("feed");

@@ -5,7 +5,7 @@ use std::net::SocketAddr;
 use common::config::{Secret, check};
 use common::region::check_distinct_tags;
 use common::seal::SealingKey;
-use common::telemetry::LogFormat;
+use common::telemetry::{LogFormat, Otlp};
 use common::tls::Certificates;
 use common::{RegionName, config};
 use serde::{Deserialize, Serialize};
@@ -36,6 +36,7 @@ pub struct Config {
     /// All regions; a role can be limited to one of them.
     pub regions: Vec<RegionName>,
     pub log_format: LogFormat,
+    pub otlp: Otlp,
     pub access_token_secs: u32,
     /// A session expires after this time without a refresh.
     pub refresh_token_secs: u32,
@@ -78,6 +79,7 @@ impl Default for Config {
             issuer: "marquee".into(),
             regions: Vec::new(),
             log_format: LogFormat::default(),
+            otlp: Otlp::default(),
             access_token_secs: 600,
             refresh_token_secs: 2_592_000,
             signing_key_days: 90,
@@ -99,6 +101,7 @@ impl config::Config for Config {
         if self.require_tls && !self.peer_tls.is_configured() {
             problems.push("`require_tls` needs `peer_tls`".into());
         }
+        self.otlp.problems(&mut problems);
         self.peer_tls.problems(&mut problems, &[("grpc_listen", &self.grpc_listen)]);
         check::required(&mut problems, "postgres_url", self.postgres_url.reveal());
         check::required(&mut problems, "issuer", &self.issuer);

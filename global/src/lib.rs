@@ -60,6 +60,7 @@ const DRAIN: Duration = Duration::from_secs(10);
 
 /// Runs the service until `stop` is cancelled; fails when the service cannot start.
 pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> {
+    config.otlp.start("global", "global")?;
     let health = Health::default();
     let (postgres, schema, authority) =
         (health.needs("postgres"), health.needs("schema"), health.needs("authority"));

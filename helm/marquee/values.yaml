@@ -42,6 +42,12 @@ issuer: marquee
 # json or text
 logFormat: json
 
+# Export of traces to an OpenTelemetry collector, such as http://collector:4318. An empty URL switches it off.
+otlp:
+  url: ""
+  # The share of traces that is exported; must be the same in every release.
+  ratio: 0.01
+
 image:
   repository: marquee
   # Default: the chart's appVersion.

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, HashSet};
 
 use common::config::{Config as Checked, Secret, check};
 use common::region::check_distinct_tags;
-use common::telemetry::LogFormat;
+use common::telemetry::{LogFormat, Otlp};
 use common::tls::Certificates;
 use common::webhook_signature::SigningSecret;
 use common::{CinemaId, RegionName};
@@ -44,6 +44,7 @@ pub struct Config {
     /// Whether notices for customers (mails and text messages) are sent to `global`.
     pub notices: bool,
     pub log_format: LogFormat,
+    pub otlp: Otlp,
 }
 
 /// The server that receives the journals of other regions' shows.
@@ -117,6 +118,7 @@ impl Default for Config {
             payments: Payments::default(),
             notices: true,
             log_format: LogFormat::default(),
+            otlp: Otlp::default(),
         }
     }
 }
@@ -134,6 +136,7 @@ impl Checked for Config {
         if self.require_tls && !self.peer_tls.is_configured() {
             p.push("`require_tls` needs `peer_tls`".into());
         }
+        self.otlp.problems(p);
         self.peer_tls.problems(p, &[("replication.listen", &self.replication.listen)]);
         check::url(p, "http_url", &self.http_url);
         check::url(p, "global_grpc_url", &self.global_grpc_url);

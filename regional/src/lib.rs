@@ -129,6 +129,7 @@ fn document_archived_shows(document: &mut OpenApi) {
 
 /// Runs the service until `stop` is cancelled.
 pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> {
+    config.otlp.start("regional", config.region.as_str())?;
     let health = Health::default();
     let needs = ["postgres", "registry", "feed", "replication"].map(|name| health.needs(name));
     let ops = common::ops::serve(config.ops_listen.parse()?, "regional", health.clone(), stop.clone());

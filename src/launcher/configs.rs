@@ -96,7 +96,7 @@ impl ConfigInputs<'_> {
 
     /// The part's configuration as TOML; `None` for Postgres and Redis.
     pub fn toml(&self, part: &Part, folder: &std::path::Path) -> anyhow::Result<Option<String>> {
-        let config = match (part.service, &part.place) {
+        let mut config = match (part.service, &part.place) {
             (Service::Postgres | Service::Redis, _) => return Ok(None),
             (Service::Global, _) => self.global(folder),
             (Service::Provider, _) => self.provider(folder),
@@ -105,6 +105,11 @@ impl ConfigInputs<'_> {
             (Service::Gateway, Place::Region(region)) => self.gateway(region, folder),
             (service, Place::Global) => anyhow::bail!("there is no {service} outside the regions"),
         };
+        if let Some(url) = &self.options.otlp_url
+            && matches!(part.service, Service::Global | Service::Regional | Service::Gateway)
+        {
+            config["otlp"] = json!({ "url": url });
+        }
         toml::to_string(&config)
             .map(Some)
             .with_context(|| format!("cannot write the configuration of {part} as TOML"))

@@ -42,6 +42,8 @@ pub struct Options {
     pub quiet: bool,
     /// Log format of the services.
     pub log_format: LogFormat,
+    /// The OpenTelemetry collector to which the services export traces.
+    pub otlp_url: Option<String>,
     /// Network locations of places that do not listen on the usual loopback address.
     pub sites: Sites,
     /// Time limit for the start of the whole platform.
@@ -69,6 +71,7 @@ impl Default for Options {
             stripe: StripeConfig::default(),
             quiet: true,
             log_format: LogFormat::Json,
+            otlp_url: None,
             sites: Sites::new(),
             start_timeout: Duration::from_secs(120),
             stop: CancellationToken::new(),

@@ -47,6 +47,7 @@ mod schema;
 mod selling;
 mod services;
 mod tokens;
+mod traces;
 mod upgrade;
 mod world;
 
@@ -83,6 +84,7 @@ const JOURNEYS: &[(&str, Journey)] = journeys! {
     "gift-codes" => gift_codes::walk,
     "contention" => contention::walk,
     "tokens" => tokens::walk,
+    "traces" => traces::walk,
     "audit" => audit::walk,
     "orders" => orders::walk,
     "routes" => routes::walk,
@@ -210,7 +212,9 @@ async fn three_regions() {
     let selected: Vec<_> = JOURNEYS.iter().copied().filter(|(name, _)| is_selected(name)).collect();
     if !selected.is_empty() {
         let folder = DataFolder::new("three-regions");
-        run(options(&["eu", "us", "ap"], &folder.path, true, None), &selected).await;
+        let mut options = options(&["eu", "us", "ap"], &folder.path, true, None);
+        options.otlp_url = Some(traces::start_collector().await);
+        run(options, &selected).await;
     }
 }
 

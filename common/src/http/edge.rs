@@ -15,7 +15,7 @@ use prometheus::{Histogram, HistogramVec, IntCounter, IntCounterVec, IntGauge};
 use tracing::Instrument;
 
 use crate::Problem;
-use crate::telemetry::Trace;
+use crate::telemetry::{Span, Trace};
 
 /// Requests with a larger body get 413, unless the route sets another limit.
 pub const MAX_BODY_BYTES: usize = 1024 * 1024;
@@ -24,7 +24,7 @@ pub const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
 pub const REGION: HeaderName = HeaderName::from_static("x-region");
 /// How many milliseconds the caller will wait for the response's head. Every hop forwards what is left.
 pub const DEADLINE: HeaderName = HeaderName::from_static("x-deadline-ms");
-const TRACEPARENT: HeaderName = HeaderName::from_static("traceparent");
+pub const TRACEPARENT: HeaderName = HeaderName::from_static("traceparent");
 
 /// The id of one request at every hop; an extension of every request.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -199,6 +199,7 @@ impl Edge {
             trace_id = %trace.trace_id(),
             span_id = %trace.span_id(),
         );
+        let exported = Span::of_request(*trace, method, route);
         let in_flight = InFlight::new(&inner.in_flight);
         let started = Instant::now();
         let answer = AssertUnwindSafe(run(&context)).catch_unwind().instrument(span.clone());
@@ -227,6 +228,7 @@ impl Edge {
         }
         let elapsed = started.elapsed();
         let code = response.status();
+        Span::end(exported, Some(code));
         self.add_headers(response.headers_mut(), context.id_header.clone());
         inner.requests.with_label_values(&[method.as_str(), route, code.as_str()]).inc();
         inner.duration.with_label_values(&[method.as_str(), route]).observe(elapsed.as_secs_f64());

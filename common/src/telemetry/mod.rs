@@ -1,7 +1,10 @@
 //! Logging, as JSON for machines or as text for people, and W3C trace context, which every hop passes on.
+//! Spans are exported over OTLP if that is configured.
 
 mod json_format;
+mod otlp;
 mod repeats;
+mod span;
 
 use std::fmt::{self, Display};
 
@@ -9,6 +12,9 @@ use serde::{Deserialize, Serialize};
 use tracing_subscriber::EnvFilter;
 use tracing_subscriber::layer::SubscriberExt;
 use tracing_subscriber::util::SubscriberInitExt;
+
+pub use self::otlp::Otlp;
+pub use self::span::{Span, SpanKind, in_trace};
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
@@ -44,11 +50,13 @@ pub fn start(format: LogFormat) {
 pub struct Trace {
     trace: u128,
     span: u64,
+    /// The caller's span; 0 if there is none.
+    parent: u64,
 }
 
 impl Trace {
     pub fn start() -> Self {
-        Self { trace: rand::random::<u128>().max(1), span: new_span() }
+        Self { trace: rand::random::<u128>().max(1), span: new_span(), parent: 0 }
     }
 
     /// Continues the caller's trace if the header is well formed, else starts a new one.
@@ -56,9 +64,9 @@ impl Trace {
         let parse = |value: &str| {
             let mut parts = value.split('-');
             let (version, trace) = (parts.next()?, number(parts.next()?, 32)?);
-            let (_parent, flags) = (number(parts.next()?, 16)?, parts.next()?);
+            let (parent, flags) = (u64::try_from(number(parts.next()?, 16)?).ok()?, parts.next()?);
             let whole = version == "00" && flags.len() == 2 && parts.next().is_none();
-            whole.then(|| Self { trace, span: new_span() })
+            whole.then(|| Self { trace, span: new_span(), parent })
         };
         value.and_then(parse).unwrap_or_else(Self::start)
     }

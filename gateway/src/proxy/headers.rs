@@ -1,13 +1,11 @@
 //! Which headers are forwarded and which end at the gateway (RFC 9110 §7.6).
 
 use common::address::X_REAL_IP;
-use common::http::{DEADLINE, REGION, REQUEST_ID, RequestId};
+use common::http::{DEADLINE, REGION, REQUEST_ID, RequestId, TRACEPARENT};
 use common::telemetry::Trace;
 use http::{HeaderMap, HeaderName, HeaderValue, header};
 
 use crate::address::{ClientAddress, X_FORWARDED_FOR};
-
-const TRACEPARENT: HeaderName = HeaderName::from_static("traceparent");
 
 const IDEMPOTENCY_KEY: HeaderName = HeaderName::from_static("idempotency-key");
 const REPLAYED: HeaderName = HeaderName::from_static("idempotent-replayed");

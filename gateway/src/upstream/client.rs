@@ -10,7 +10,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::body::Body;
-use common::http::DEADLINE;
+use common::http::{DEADLINE, TRACEPARENT};
+use common::telemetry::{Span, SpanKind};
 use common::tls::{Tls, names};
 use http::header;
 use http::uri::PathAndQuery;
@@ -237,9 +238,16 @@ impl Client {
         let remaining_ms = u64::try_from(remaining.as_millis()).unwrap_or(u64::MAX);
         request.headers_mut().insert(header::HOST, upstream.host.clone());
         request.headers_mut().insert(DEADLINE, HeaderValue::from(remaining_ms));
-        timeout_at(deadline, self.send_over_connection(upstream, request))
+        let parent = outgoing.headers.get(TRACEPARENT).and_then(|value| value.to_str().ok());
+        let span = Span::child("attempt", SpanKind::Client, parent);
+        if let Some(value) = span.as_ref().and_then(|span| HeaderValue::try_from(span.header()).ok()) {
+            request.headers_mut().insert(TRACEPARENT, value);
+        }
+        let response = timeout_at(deadline, self.send_over_connection(upstream, request))
             .await
-            .unwrap_or(Err(CallError::TimedOut))
+            .unwrap_or(Err(CallError::TimedOut));
+        Span::end(span, response.as_ref().ok().map(Response::status));
+        response
     }
 
     async fn send_over_connection(

@@ -16,6 +16,7 @@ grpc_listen = "0.0.0.0:8081"
 ops_listen = "0.0.0.0:9090"
 log_format = {{ .Values.logFormat | toJson }}
 issuer = {{ .Values.issuer | toJson }}
+otlp = { url = {{ .Values.otlp.url | toJson }}, ratio = {{ float64 .Values.otlp.ratio }} }
 regions = {{ include "marquee.regionNames" . }}
 require_tls = {{ eq .Values.peerTls.http "required" }}
 access_token_secs = {{ int .Values.globalService.accessTokenSecs }}
@@ -42,6 +43,7 @@ listen = "0.0.0.0:8080"
 ops_listen = "0.0.0.0:9090"
 log_format = {{ .Values.logFormat | toJson }}
 issuer = {{ .Values.issuer | toJson }}
+otlp = { url = {{ .Values.otlp.url | toJson }}, ratio = {{ float64 .Values.otlp.ratio }} }
 global_url = {{ .Values.globalUrl | toJson }}
 global_grpc_url = {{ .Values.globalGrpcUrl | toJson }}
 registry_urls = {{ include "marquee.registryUrls" . }}
@@ -80,6 +82,7 @@ listen = "0.0.0.0:8080"
 ops_listen = "0.0.0.0:9090"
 log_format = {{ .Values.logFormat | toJson }}
 issuer = {{ .Values.issuer | toJson }}
+otlp = { url = {{ .Values.otlp.url | toJson }}, ratio = {{ float64 .Values.otlp.ratio }} }
 global_grpc_url = {{ .Values.globalGrpcUrl | toJson }}
 registry_urls = {{ include "marquee.registryUrls" . }}
 require_tls = {{ eq .Values.peerTls.http "required" }}

@@ -5,6 +5,7 @@ use axum::response::Response;
 use common::authz::{Authorized, Permission};
 use common::http::{Json, Page, Path, Query, RequiredIdempotencyKey};
 use common::problem::ProblemDetails;
+use common::telemetry::{Trace, in_trace};
 use common::{Amount, Money, PaymentId, Problem, RefundId, ReservationId};
 use engine::leaders::ShowHandle;
 use http::{HeaderValue, StatusCode, header};
@@ -158,7 +159,9 @@ async fn pay(
     });
     let request = caller.request(command, Some(&key), &operation, &body)?;
     // Runs in a task of its own, so that the payment is completed even if the client disconnects.
-    let task = tokio::spawn(async move { carry_out(&app, id, request, body.return_url.as_deref()).await });
+    let trace = Trace::for_export(request.trace.as_deref());
+    let work = async move { carry_out(&app, id, request, body.return_url.as_deref()).await };
+    let task = tokio::spawn(in_trace(trace, work));
     task.await.map_err(Problem::internal)?
 }
 

@@ -6,6 +6,7 @@ use std::ops::Range;
 use std::time::Duration;
 
 use common::config::Secret;
+use common::telemetry::Span;
 use common::{CinemaId, Currency, Money, PaymentId, RefundId};
 use jiff::Timestamp;
 use reqwest::StatusCode;
@@ -254,7 +255,10 @@ impl HttpProvider {
         request: reqwest::RequestBuilder,
     ) -> Result<Option<T>, ProviderError> {
         let unknown = |error: reqwest::Error| ProviderError::Unknown(error.without_url().to_string());
-        let response = request.bearer_auth(self.api_key.reveal_current()).send().await.map_err(unknown)?;
+        let span = Span::of_call("provider");
+        let response = request.bearer_auth(self.api_key.reveal_current()).send().await;
+        Span::end(span, response.as_ref().ok().map(reqwest::Response::status));
+        let response = response.map_err(unknown)?;
         match error_of(response.status(), response.headers()) {
             Some(error) => Err(error),
             None if response.status() == StatusCode::NOT_FOUND => Ok(None),

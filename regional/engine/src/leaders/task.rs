@@ -12,6 +12,7 @@ use std::sync::{Arc, RwLock};
 use std::time::Duration;
 
 use common::ShowId;
+use common::telemetry::{Span, SpanKind};
 use futures::FutureExt;
 use jiff::{Timestamp, Unit};
 use show::{CommandRecord, Decision, Event, Show, decide, due};
@@ -78,6 +79,8 @@ pub(super) struct Batch {
     groups: Vec<Arc<CommandRecord>>,
     waiting: Vec<PendingAnswer>,
     since: Instant,
+    /// For each traced command, its wait for a majority.
+    spans: Vec<Span>,
 }
 
 /// A caller, and the answer that it receives once the batch is committed.
@@ -217,6 +220,7 @@ impl Task {
         let mut waiting = Vec::with_capacity(messages.len());
         let version = self.leaders.0.deps.view.version();
         for Message { request, answer } in messages {
+            let _span = Span::child("decision", SpanKind::Internal, request.trace.as_deref());
             if let Some(refusal) = self.refusals.before(&request, now) {
                 let refused = CommandResult::Refused { refusal, repeated: true };
                 waiting.push(PendingAnswer { caller: answer, answer: Ok(refused), since });
@@ -281,7 +285,11 @@ impl Task {
     ) -> Result<(), &'static str> {
         let payload = Payload::new(self.show, at, &groups);
         let seq = self.leadership.last_seq() + 1;
-        self.in_flight.push_back(Batch { seq, groups, waiting, since: Instant::now() });
+        let spans = groups
+            .iter()
+            .filter_map(|group| Span::child("quorum wait", SpanKind::Internal, group.trace.as_deref()))
+            .collect();
+        self.in_flight.push_back(Batch { seq, groups, waiting, since: Instant::now(), spans });
         match self.leadership.propose(payload) {
             Some((_, events)) => self.handle_events(events),
             None => {
@@ -353,7 +361,8 @@ impl Task {
     /// Applies the oldest batch to the committed state, for readers and the projector, then answers its
     /// callers.
     fn commit_first(&mut self) {
-        let Some(Batch { seq, groups, waiting, since }) = self.in_flight.pop_front() else { return };
+        let Some(Batch { seq, groups, waiting, since, spans }) = self.in_flight.pop_front() else { return };
+        drop(spans);
         self.leaders.0.deps.metrics.replication.quorum_seconds.observe(since.elapsed().as_secs_f64());
         {
             let mut committed = self.committed.write().expect("never poisoned");

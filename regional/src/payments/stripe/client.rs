@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use common::config::Secret;
+use common::telemetry::Span;
 use http::{HeaderMap, Request, StatusCode, header};
 use http_body_util::{BodyExt, Full, Limited};
 use hyper_rustls::{HttpsConnector, HttpsConnectorBuilder};
@@ -87,8 +88,10 @@ impl Client {
                 Limited::new(body, MAX_RESPONSE_BYTES).collect().await.map_err(anyhow::Error::from_boxed)?;
             anyhow::Ok((head, body.to_bytes()))
         };
-        let (head, body) = tokio::time::timeout(self.timeout, exchange)
-            .await
+        let span = Span::of_call("provider");
+        let response = tokio::time::timeout(self.timeout, exchange).await;
+        Span::end(span, if let Ok(Ok((head, _))) = &response { Some(head.status) } else { None });
+        let (head, body) = response
             .map_err(|_| ProviderError::Unknown("timeout".into()))?
             .map_err(|error| ProviderError::Unknown(format!("{error:#}")))?;
         if !head.status.is_success() {
