@@ -4,6 +4,7 @@
 use std::time::Duration;
 
 use common::RegionName;
+use common::tls::{Tls, names};
 use reqwest::{Method, StatusCode};
 use serde::Serialize;
 use serde_json::Value;
@@ -12,6 +13,7 @@ use serde_json::Value;
 const MAX_ATTEMPTS: u32 = 8;
 /// Longest pause between two attempts, even if the server's `Retry-After` is longer.
 const MAX_PAUSE: Duration = Duration::from_secs(10);
+const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Why a request failed.
 #[derive(Debug, thiserror::Error)]
@@ -42,18 +44,27 @@ pub struct Api {
     /// Sent as `X-Region`.
     region: Option<String>,
     retries: bool,
+    /// An operator's certificate. With it, `url` is that of a regional process.
+    certificate: Option<Tls>,
 }
 
 impl Api {
     /// An anonymous client of the gateway at `url`.
     pub fn new(url: &str) -> anyhow::Result<Self> {
         let http = reqwest::Client::builder()
-            .timeout(Duration::from_secs(30))
+            .timeout(TIMEOUT)
             .connect_timeout(Duration::from_secs(3))
             .no_proxy()
             .user_agent(concat!("marquee/", env!("CARGO_PKG_VERSION")))
             .build()?;
-        Ok(Self { http, url: url.trim_end_matches('/').to_owned(), token: None, region: None, retries: true })
+        Ok(Self {
+            http,
+            url: url.trim_end_matches('/').to_owned(),
+            token: None,
+            region: None,
+            retries: true,
+            certificate: None,
+        })
     }
 
     /// The same client without retries, for callers that count failures.
@@ -86,6 +97,12 @@ impl Api {
     #[must_use]
     pub fn with_token(self, token: String) -> Self {
         Self { token: Some(token), ..self }
+    }
+
+    /// The same client with an operator's certificate, for a regional process instead of a gateway.
+    #[must_use]
+    pub fn with_certificate(self, certificate: Tls) -> Self {
+        Self { certificate: Some(certificate), ..self }
     }
 
     /// The access token, if the client is signed in.
@@ -155,6 +172,20 @@ impl Api {
         .await
     }
 
+    /// One attempt. The error says why there was no response.
+    async fn send(&self, request: reqwest::RequestBuilder) -> Result<reqwest::Response, String> {
+        if let Some(certificate) = &self.certificate {
+            return Box::pin(send_with_certificate(certificate, request))
+                .await
+                .map_err(|error| format!("{error:#}"));
+        }
+        match request.send().await {
+            Ok(response) => Ok(response),
+            Err(error) if error.is_timeout() => Err("the request timed out".to_owned()),
+            Err(_) => Err("the gateway cannot be reached".to_owned()),
+        }
+    }
+
     async fn send_with_retries(
         &self,
         method: &Method,
@@ -170,7 +201,7 @@ impl Api {
             if let Some(region) = &self.region {
                 request = request.header("x-region", region);
             }
-            let (failure, pause) = match request.send().await {
+            let (failure, pause) = match self.send(request).await {
                 Ok(response) => match read(method, path, response).await {
                     Ok(value) => return Ok(value),
                     // Overload outlasts a few short pauses, and retries at a constant rate prolong it.
@@ -179,14 +210,7 @@ impl Api {
                     }
                     Err(outcome) => outcome,
                 },
-                Err(error) => {
-                    let reason = if error.is_timeout() {
-                        "the request timed out"
-                    } else {
-                        "the gateway cannot be reached"
-                    };
-                    (no_response(method, path, reason), Some(backoff(attempt)))
-                }
+                Err(reason) => (no_response(method, path, &reason), Some(backoff(attempt))),
             };
             match pause {
                 Some(pause) if self.retries && attempt < MAX_ATTEMPTS => tokio::time::sleep(pause).await,
@@ -195,6 +219,16 @@ impl Api {
             attempt += 1;
         }
     }
+}
+
+async fn send_with_certificate(
+    certificate: &Tls,
+    request: reqwest::RequestBuilder,
+) -> anyhow::Result<reqwest::Response> {
+    let request = axum::http::Request::<reqwest::Body>::try_from(request.build()?)?;
+    let request = request.map(|body| body.as_bytes().unwrap_or_default().to_vec());
+    let response = tokio::time::timeout(TIMEOUT, certificate.send(names::REGIONAL, request)).await??;
+    Ok(response.into())
 }
 
 /// Returns the response's body, or the failure and, if the request may be retried, the pause before the next attempt.

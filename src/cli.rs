@@ -54,6 +54,9 @@ pub enum Command {
         /// All regions
         #[arg(long, value_delimiter = ',', required = true)]
         regions: Vec<RegionName>,
+        /// The accounts (usr_…) of the operators who get a certificate for `marquee ctl --certificate`
+        #[arg(long, value_delimiter = ',', value_name = "IDS")]
+        operators: Vec<common::UserId>,
         /// The folder to create; it must not exist yet
         #[arg(long, value_name = "DIR")]
         out: PathBuf,
@@ -191,6 +194,9 @@ pub struct Ctl {
     /// MARQUEE_USERNAME and MARQUEE_PASSWORD
     #[arg(long, value_name = "URL", global = true)]
     pub url: Option<String>,
+    /// A folder with an operator's certificate, which works while `global` is down; --url is then a regional process
+    #[arg(long, value_name = "DIR", global = true)]
+    pub certificate: Option<PathBuf>,
     #[command(subcommand)]
     pub command: CtlCommand,
 }

@@ -35,7 +35,7 @@ pub async fn run(command: Command) -> anyhow::Result<()> {
         }
         Command::Verify { databases, json } => verify(databases, json).await,
         Command::AcceptStore { region, databases } => accept_store(&region, databases).await,
-        Command::Certificates { regions, out } => certificates(&regions, &out),
+        Command::Certificates { regions, operators, out } => certificates(&regions, &operators, &out),
         Command::Archive(command) => archives::run(command).await,
         Command::Global(GlobalService { config, command: None }) => services::global(config.as_deref()).await,
         Command::Global(GlobalService {
@@ -53,8 +53,8 @@ pub async fn run(command: Command) -> anyhow::Result<()> {
     }
 }
 
-fn certificates(regions: &[RegionName], out: &Path) -> anyhow::Result<()> {
-    for folder in launcher::make_certificates(regions, out)? {
+fn certificates(regions: &[RegionName], operators: &[common::UserId], out: &Path) -> anyhow::Result<()> {
+    for folder in launcher::make_certificates(regions, operators, out)? {
         println!("{}", folder.display());
     }
     Ok(())

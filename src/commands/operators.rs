@@ -1,11 +1,12 @@
 //! `marquee ctl` commands that use the public API, as an operator, through the first gateway that responds.
+//! With a certificate they call a regional process directly.
 
 use std::path::Path;
 use std::time::{Duration, Instant};
 
 use anyhow::Context;
 use marquee::api::{Api, Failure};
-use marquee::launcher::Run;
+use marquee::launcher::{Run, certificates_in};
 use serde_json::{Value, json};
 
 use crate::cli::{Ctl, CtlCommand};
@@ -16,7 +17,13 @@ const VOTER_DEADLINE: Duration = Duration::from_secs(60);
 const REMOVAL_DEADLINE: Duration = Duration::from_secs(300);
 
 pub async fn run(ctl: &Ctl) -> anyhow::Result<()> {
-    let api = signed_in(&ctl.data, ctl.url.as_deref()).await?;
+    let api = match &ctl.certificate {
+        Some(folder) => {
+            let url = ctl.url.as_deref().context("--certificate needs the --url of a regional process")?;
+            Api::new(url)?.with_certificate(certificates_in(folder).load()?)
+        }
+        None => signed_in(&ctl.data, ctl.url.as_deref()).await?,
+    };
     let nothing = json!({});
     match &ctl.command {
         CtlCommand::Move { show, to } => {

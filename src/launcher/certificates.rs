@@ -3,9 +3,9 @@
 
 use std::path::{Path, PathBuf};
 
-use common::RegionName;
+use common::tls::Certificates;
 use common::tls::authority::{Authority, Holder};
-use serde_json::{Value, json};
+use common::{RegionName, UserId};
 
 use super::files;
 use super::parts::{Part, Place, Service};
@@ -51,8 +51,13 @@ pub fn write_for(
 
 /// `marquee certificates`: creates a folder with certificates for each process, `OUT/regional-eu` and so on. Returns
 /// the folders.
-pub fn make_certificates(regions: &[RegionName], out: &Path) -> anyhow::Result<Vec<PathBuf>> {
+pub fn make_certificates(
+    regions: &[RegionName],
+    operators: &[UserId],
+    out: &Path,
+) -> anyhow::Result<Vec<PathBuf>> {
     let mut holders = vec![Holder::Global];
+    holders.extend(operators.iter().copied().map(Holder::Operator));
     for region in regions {
         let region = || region.clone();
         holders.extend([Holder::Raft(region()), Holder::Regional(region()), Holder::Gateway(region())]);
@@ -71,10 +76,10 @@ pub fn make_certificates(regions: &[RegionName], out: &Path) -> anyhow::Result<V
 }
 
 /// The value of the setting `peer_tls` for the part with this folder.
-pub fn setting(folder: &Path) -> Value {
-    json!({
-        "ca_file": folder.join(AUTHORITY),
-        "cert_file": folder.join(CERTIFICATE),
-        "key_file": folder.join(KEY),
-    })
+pub fn setting(folder: &Path) -> Certificates {
+    Certificates {
+        ca_file: folder.join(AUTHORITY),
+        cert_file: folder.join(CERTIFICATE),
+        key_file: folder.join(KEY),
+    }
 }

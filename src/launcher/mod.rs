@@ -31,7 +31,7 @@ mod spawn;
 mod tools;
 mod users;
 
-pub use certificates::make_certificates;
+pub use certificates::{make_certificates, setting as certificates_in};
 pub use configs::no_limits;
 pub use control::{Control, State};
 pub use folder::remove;

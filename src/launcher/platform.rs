@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
 use common::RegionName;
-use common::tls::authority::Authority;
+use common::tls::authority::{Authority, Holder};
 use futures::future::join_all;
 use rustix::process::Signal;
 
@@ -141,6 +141,11 @@ impl Platform {
     /// The folder with the platform's data, logs and `run.json`.
     pub fn data(&self) -> &std::path::Path {
         self.inner.folder.root()
+    }
+
+    /// Writes a certificate of this platform's authority into an existing folder.
+    pub fn write_certificate(&self, holder: &Holder, folder: &std::path::Path) -> anyhow::Result<()> {
+        super::certificates::write_for(&self.inner.authority, holder, folder, None)
     }
 
     /// The log file of a part.

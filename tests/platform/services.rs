@@ -6,7 +6,10 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use common::seal::SealingKey;
+use common::tls::authority::Holder;
 use data_encoding::BASE64URL_NOPAD;
+use marquee::api::Api;
+use marquee::launcher::certificates_in;
 use reqwest::Method;
 use ring::signature::Ed25519KeyPair;
 use serde_json::{Value, json};
@@ -293,6 +296,35 @@ async fn eventually(what: &str, request: Request, expected: u16) -> Value {
     .await
 }
 
+/// `marquee ctl --certificate` needs no sign-in. The certificate has the rights of an operator and no others.
+async fn operate_with_a_certificate(world: &World, account: &str, show: &str) {
+    let folder = tempfile::tempdir().unwrap();
+    let url = format!("http://{}", world.address("regional-us"));
+    let api = |holder: Holder| {
+        world.platform.write_certificate(&holder, folder.path()).unwrap();
+        Api::new(&url).unwrap().with_certificate(certificates_in(folder.path()).load().unwrap())
+    };
+    let gateway = api(Holder::Gateway("us".parse().unwrap()));
+    assert_eq!(gateway.get("/v1/cluster").await.unwrap_err().code(), "invalid-token");
+    let operator = api(Holder::Operator(account.parse().unwrap()));
+    let check_in = operator.post(&format!("/v1/shows/{show}/check-ins"), &json!({})).await;
+    assert_eq!(check_in.unwrap_err().code(), "forbidden");
+
+    // For a region that is up, this order is audited and changes nothing. On a busy machine the region may count as
+    // down for a moment.
+    let deadline = Instant::now() + Duration::from_secs(120);
+    loop {
+        let mut ctl = tokio::process::Command::new(crate::program());
+        ctl.args(["ctl", "undrain", "us", "--url", url.as_str(), "--certificate"]).arg(folder.path());
+        let output = ctl.output().await.unwrap();
+        if output.status.success() {
+            return;
+        }
+        assert!(Instant::now() < deadline, "{}", String::from_utf8_lossy(&output.stderr));
+        tokio::time::sleep(Duration::from_secs(1)).await;
+    }
+}
+
 async fn without_global(world: &World) {
     let show = fixtures::new_show(world, "eu", 4, 10).await;
     let (customer, gone) = (world.customer("eu").await, world.customer("eu").await);
@@ -348,6 +380,9 @@ async fn without_global(world: &World) {
     })
     .await;
 
+    step("an operator gives an order with a certificate");
+    operate_with_a_certificate(world, &employee.id, &show.id).await;
+
     step("starts global; every other process catches up without a restart");
     start(world, "global", None).await;
     let tokens = eventually("sign-in", world.gateway("eu").post("/v1/auth/token", sign_in), 200).await;
@@ -356,6 +391,12 @@ async fn without_global(world: &World) {
     wait_until("an up-to-date feed", Duration::from_secs(15), async || (age().await < 3.0).then_some(()))
         .await;
     let admin = world.staff("admin", None).await;
+    let audit = format!("/v1/audit?actor={}", employee.id);
+    wait_until("the order in the audit log", Duration::from_secs(60), async || {
+        let response = admin.get(&audit).attempt().await.ok().filter(|response| response.code() == 200)?;
+        list(&response.json(), "items").into_iter().find(|line| line["action"] == "region.undrain")
+    })
+    .await;
     let roles = json!([{"role": "customer"}]);
     let path = format!("/v1/users/{}/roles", employee.id);
     assert!(admin.request(Method::PUT, &path).json(roles).await.status.is_success());

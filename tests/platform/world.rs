@@ -108,14 +108,19 @@ impl World {
     /// A client for each service that checks access tokens, connected to the service itself instead of a gateway.
     /// The keys are `global`, `regional-eu` and so on.
     pub fn services(&self) -> BTreeMap<String, Client> {
-        let ports = std::fs::read(self.data.join("ports.json")).expect("ports.json");
-        let ports: BTreeMap<String, u16> = serde_json::from_slice(&ports).expect("names and ports");
         let of = |name: String| {
-            let client = Client::new(self.http.clone(), &format!("http://127.0.0.1:{}", ports[&name]));
+            let client = Client::new(self.http.clone(), &format!("http://{}", self.address(&name)));
             (name, client)
         };
         let regions = self.run().gateways.into_keys();
         std::iter::once("global".to_owned()).chain(regions.map(|r| format!("regional-{r}"))).map(of).collect()
+    }
+
+    /// The address of a service's HTTP port.
+    pub fn address(&self, name: &str) -> String {
+        let ports = std::fs::read(self.data.join("ports.json")).expect("ports.json");
+        let ports: BTreeMap<String, u16> = serde_json::from_slice(&ports).expect("names and ports");
+        format!("127.0.0.1:{}", ports[name])
     }
 
     /// A secret from the platform's `secrets.json`.

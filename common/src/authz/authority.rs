@@ -145,6 +145,12 @@ impl Authority {
         })
     }
 
+    /// Whether the policy allows `action` on `resource` in `region` to the holder of an operator's certificate.
+    pub fn operator_may(&self, region: &RegionName, resource: &str, action: &str) -> bool {
+        let Some(policy) = &*self.policy.load() else { return false };
+        policy.allows("operator", domain(Some(region)), resource, action)
+    }
+
     /// Whether one of the actor's roles allows `action` on `resource` in at least one region.
     pub fn may_somewhere(&self, actor: &Actor, resource: &str, action: &str) -> bool {
         actor.claims.roles.iter().any(|grant| {

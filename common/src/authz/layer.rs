@@ -15,6 +15,7 @@ use super::authority::Authority;
 use super::claims::Actor;
 use super::refusals::{NO_TOKEN, refused};
 use crate::region::KnownRegions;
+use crate::tls::Operator;
 use crate::{Problem, RegionName, UserId};
 
 /// What a route requires of its caller.
@@ -105,6 +106,8 @@ impl Permissions {
 #[derive(Clone)]
 pub struct Authorized {
     actor: Option<Actor>,
+    /// The account of a caller with an operator's certificate instead of a token.
+    operator: Option<UserId>,
     by_role: bool,
     permission: Permission,
     authority: Arc<Authority>,
@@ -118,7 +121,7 @@ impl Authorized {
 
     /// The caller's account, if the caller is authenticated.
     pub fn user(&self) -> Option<UserId> {
-        self.actor.as_ref().map(Actor::user)
+        self.actor.as_ref().map(Actor::user).or(self.operator)
     }
 
     /// Whether the request is allowed by a role (staff) and not by ownership.
@@ -205,9 +208,28 @@ async fn check(
         // A path that exists with another method continues to its 405.
         .or_else(|| path.as_ref().and_then(|p| other_method(permissions, p.as_str())))
         .ok_or_else(|| Problem::internal("the route has no stated permission"))?;
-    let authorized = |actor, by_role| Authorized { actor, by_role, permission, authority: authority.clone() };
+    let authorized = |actor, by_role| Authorized {
+        actor,
+        operator: None,
+        by_role,
+        permission,
+        authority: authority.clone(),
+    };
     if permission == Permission::Public {
         return Ok(authorized(None, false));
+    }
+    if let Some(Operator(user)) = request.extensions().get::<Operator>().copied()
+        && let Permission::Role(resource, action) = permission
+    {
+        // `global` has no region, so a certificate allows nothing there.
+        let region = permissions
+            .region_of(&path_params(request).await?)
+            .filter(|_| permissions.service_region.is_some());
+        if !region.as_ref().is_some_and(|region| authority.operator_may(&region, resource, action)) {
+            refused("role", resource, action);
+            return Err(Problem::forbidden());
+        }
+        return Ok(Authorized { operator: Some(user), ..authorized(None, true) });
     }
     let token = bearer(request.headers()).ok_or_else(|| {
         refused(NO_TOKEN, "", "");
@@ -217,10 +239,7 @@ async fn check(
         refused(fault.name(), "", "");
         Problem::unauthorized(fault.to_string())
     })?;
-    let (mut parts, body) = std::mem::take(request).into_parts();
-    let params = RawPathParams::from_request_parts(&mut parts, &()).await;
-    *request = Request::from_parts(parts, body);
-    let params = params.map_err(|_| Problem::not_found("resource"))?;
+    let params = path_params(request).await?;
     let by_role = match permission {
         Permission::Public | Permission::SignedIn => false,
         Permission::Role(resource, action) | Permission::OwnerOr(resource, action) => {
@@ -243,6 +262,13 @@ async fn check(
         }
         _ => Ok(authorized(Some(actor), by_role)),
     }
+}
+
+async fn path_params(request: &mut Request) -> Result<RawPathParams, Problem> {
+    let (mut parts, body) = std::mem::take(request).into_parts();
+    let params = RawPathParams::from_request_parts(&mut parts, &()).await;
+    *request = Request::from_parts(parts, body);
+    params.map_err(|_| Problem::not_found("resource"))
 }
 
 /// For a method that the path does not support: public, since the handler only returns 405.

@@ -25,7 +25,8 @@ use tower::ServiceExt;
 use tower::util::Oneshot;
 
 use super::FastPath;
-use crate::tls::Tls;
+use crate::address::X_REAL_IP;
+use crate::tls::{Operator, Tls};
 
 /// The pause after `accept` fails, for example because too many files are open.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
@@ -93,7 +94,7 @@ async fn serve_with(
     let graceful = GracefulShutdown::new();
     while let Some((stream, peer)) = accept(&listener, &stop).await {
         let (http, watcher) = (http.clone(), graceful.watcher());
-        let service = ConnectionService { app: app.clone(), front: front.clone(), peer };
+        let (app, front) = (app.clone(), front.clone());
         let (tls, stop) = (tls.clone(), stop.clone());
         tokio::spawn(async move {
             // Nagle's algorithm would delay small responses until earlier ones are acknowledged.
@@ -108,6 +109,7 @@ async fn serve_with(
                 }
                 None => return,
             };
+            let service = ConnectionService { app, front, peer, operator: stream.operator() };
             let connection = http.serve_connection(TokioIo::new(stream), service);
             if let Err(error) = watcher.watch(connection).await {
                 tracing::debug!(%error, %peer, "a connection failed");
@@ -127,6 +129,7 @@ struct ConnectionService {
     app: Router,
     front: Option<Arc<FastPath>>,
     peer: SocketAddr,
+    operator: Option<Operator>,
 }
 
 type Answer = http::Response<EitherBody<Full<Bytes>, Body>>;
@@ -143,6 +146,12 @@ impl Service<http::Request<Incoming>> for ConnectionService {
             return Either::Left(ready(Ok(answer.map(|body| EitherBody::Left(Full::new(body))))));
         }
         request.extensions_mut().insert(ConnectInfo(self.peer));
+        if let Some(operator) = self.operator {
+            request.extensions_mut().insert(operator);
+            // No gateway has set this header, and the audit log records it.
+            let address = http::HeaderValue::try_from(self.peer.ip().to_string());
+            request.headers_mut().insert(X_REAL_IP, address.expect("an address is visible ASCII"));
+        }
         let from_app: fn(Response) -> Answer = |response| response.map(EitherBody::Right);
         Either::Right(self.app.clone().oneshot(request.map(Body::new)).map_ok(from_app))
     }

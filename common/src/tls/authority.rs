@@ -16,7 +16,7 @@ use rcgen::{
 
 use super::reload::{Source, TlsConfigs};
 use super::{Tls, names};
-use crate::RegionName;
+use crate::{RegionName, UserId};
 
 const VALID_DAYS: i64 = 825;
 
@@ -31,13 +31,14 @@ pub struct Issued {
     pub key: String,
 }
 
-/// The process that a certificate identifies.
+/// The process or person that a certificate identifies.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Holder {
     Regional(RegionName),
     Raft(RegionName),
     Gateway(RegionName),
     Global,
+    Operator(UserId),
     /// A Postgres or Redis server at this address.
     Database(IpAddr),
 }
@@ -49,6 +50,7 @@ impl Holder {
             Self::Raft(_) => vec![names::REGISTRY.to_owned()],
             Self::Gateway(_) => vec![names::GATEWAY.to_owned()],
             Self::Global => vec![names::GLOBAL.to_owned()],
+            Self::Operator(user) => vec![names::operator(*user)],
             Self::Database(address) => vec![address.to_string()],
         }
     }
@@ -61,6 +63,7 @@ impl std::fmt::Display for Holder {
             Self::Raft(region) => write!(f, "raft-{region}"),
             Self::Gateway(region) => write!(f, "gateway-{region}"),
             Self::Global => f.write_str("global"),
+            Self::Operator(user) => write!(f, "operator-{user}"),
             Self::Database(address) => write!(f, "database-{address}"),
         }
     }

@@ -22,7 +22,7 @@ use tonic::transport::server::{Connected, TcpIncoming};
 use tower::Service;
 use tower::util::service_fn;
 
-use super::{Caller, CertificateDer, Tls, names};
+use super::{Caller, CertificateDer, Operator, Tls, names};
 
 /// The deadline of a TLS handshake.
 const HANDSHAKE_DEADLINE: Duration = Duration::from_secs(5);
@@ -50,6 +50,11 @@ pub struct Peer {
 }
 
 impl Connection {
+    /// The operator whom the client's certificate names, if any.
+    pub fn operator(&self) -> Option<Operator> {
+        Caller::Certificate(self.peer.certificate.clone()).operator()
+    }
+
     fn plain(tcp: TcpStream) -> Self {
         let peer = Peer { address: tcp.peer_addr().ok(), certificate: None };
         Self { stream: Box::new(tcp), peer }
@@ -172,7 +177,8 @@ impl Tls {
         Connection::to_server(tcp, configs.client, name).await
     }
 
-    /// Accepts a connection at a service's HTTP port. A client that uses TLS needs a gateway's certificate.
+    /// Accepts a connection at a service's HTTP port. A client that uses TLS needs a gateway's or an operator's
+    /// certificate.
     ///
     /// # Errors
     /// If the handshake fails, or TLS `is_required` and the client does not use it.
@@ -189,7 +195,7 @@ impl Tls {
         }
         let connection = self.clone().handshake(tcp).await?;
         let caller = Caller::Certificate(connection.peer.certificate.clone());
-        if !caller.is(names::GATEWAY) {
+        if !caller.is(names::GATEWAY) && caller.operator().is_none() {
             return Err(io::Error::other("the certificate does not permit HTTP requests"));
         }
         Ok(connection)

@@ -16,7 +16,7 @@ use tonic::transport::{Channel, Endpoint};
 
 pub use self::connections::{Connection, address};
 use self::reload::{Source, TlsConfigs};
-use crate::RegionName;
+use crate::{RegionName, UserId};
 
 /// The files of a process's certificate. All empty: TLS is off.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -119,6 +119,14 @@ pub enum Caller {
 }
 
 impl Caller {
+    /// The operator whom the peer's certificate names, if any.
+    fn operator(&self) -> Option<Operator> {
+        let Self::Certificate(Some(certificate)) = self else { return None };
+        let parsed = webpki::EndEntityCert::try_from(certificate).ok()?;
+        let label = parsed.valid_dns_names().find_map(|name| name.strip_suffix(names::OPERATOR_SUFFIX))?;
+        label.replace('-', "_").parse().ok().map(Operator)
+    }
+
     /// Whether the peer's certificate is valid for `name`.
     pub fn is(&self, name: &str) -> bool {
         let certificate = match self {
@@ -131,9 +139,13 @@ impl Caller {
     }
 }
 
+/// The account in an operator's certificate; an extension of the HTTP requests that are sent with it.
+#[derive(Clone, Copy, Debug)]
+pub struct Operator(pub UserId);
+
 /// The DNS names in certificates. `.internal` is reserved for private use.
 pub mod names {
-    use super::RegionName;
+    use super::{RegionName, UserId};
 
     /// The registry's voters.
     pub const REGISTRY: &str = "registry.marquee.internal";
@@ -141,6 +153,12 @@ pub mod names {
     pub const REGIONAL: &str = "regional.marquee.internal";
     pub const GLOBAL: &str = "global.marquee.internal";
     pub const GATEWAY: &str = "gateway.marquee.internal";
+    pub(super) const OPERATOR_SUFFIX: &str = ".operator.marquee.internal";
+
+    /// The operator with this account. Issuers reject the underscore of its id.
+    pub fn operator(user: UserId) -> String {
+        format!("{user}{OPERATOR_SUFFIX}").replace('_', "-")
+    }
 
     /// The regional processes of one region.
     pub fn regional(region: &RegionName) -> String {
@@ -152,5 +170,6 @@ pub mod authority;
 mod connections;
 pub mod expiry;
 mod reload;
+mod request;
 #[cfg(test)]
 mod tests;

@@ -208,3 +208,13 @@ async fn an_authority_is_replaced_by_trusting_both_for_a_while() {
     others.write("ca", &format!("{}{}", old.pem(), new.pem()));
     assert!(answers(&others.certificates().load().unwrap(), &url, names::GATEWAY).await);
 }
+
+#[test]
+fn only_an_operators_certificate_names_an_account() {
+    let (authority, user) = (Authority::new().unwrap(), UserId::new());
+    let operator = caller_of(&authority, &Holder::Operator(user));
+    assert_eq!(operator.operator().unwrap().0, user);
+    assert!(!operator.is(names::GATEWAY) && !operator.is(names::REGIONAL));
+    assert!(caller_of(&authority, &Holder::Gateway(region("eu"))).operator().is_none());
+    assert!(Caller::Unverified.operator().is_none());
+}
