@@ -156,6 +156,9 @@ pub struct Up {
     /// Raise the gateways' rate limits so that they reject no requests; only for measurements
     #[arg(long)]
     pub no_limits: bool,
+    /// Require TLS on the connections to services, Postgres and Redis; the benchmarks cannot connect then
+    #[arg(long)]
+    pub tls: bool,
     /// Take payments with this Stripe test key instead of the built-in test provider
     #[arg(long, value_name = "KEY", env = "MARQUEE_STRIPE_KEY", hide_env_values = true)]
     pub stripe_key: Option<String>,

@@ -85,6 +85,7 @@ async fn run_platform(up: Up) -> anyhow::Result<()> {
         reset: up.reset,
         hold_secs: up.hold_secs,
         no_limits: up.no_limits,
+        tls: up.tls,
         quiet: false,
         log_format: up.logs.into(),
         ..Options::default()

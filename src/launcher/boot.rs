@@ -1,10 +1,12 @@
 //! Starts the platform's processes in the order of their dependencies, as far as possible at the same time, and waits
 //! until they are ready.
 
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use anyhow::Context;
+use common::tls::authority::Holder;
 use futures::future::{try_join_all, try_join3};
 
 use super::parts::{Part, Place, Service};
@@ -80,8 +82,12 @@ async fn start_postgres(inner: &Arc<Inner>, part: &Part) -> anyhow::Result<()> {
         let ports = lock(&inner.ports);
         (ports.host(&name), ports.get(&name))
     };
+    if inner.options.tls {
+        certificates::write_for(&inner.authority, &Holder::Database(host.into()), &folder, user)?;
+    }
     let server = postgres::Server {
         name: name.clone(),
+        ca_file: certificates::database_authority(&inner.options, &folder),
         folder,
         log: inner.folder.log(&name),
         user,
@@ -92,8 +98,7 @@ async fn start_postgres(inner: &Arc<Inner>, part: &Part) -> anyhow::Result<()> {
     };
     server.initialise(&inner.spawner).await?;
     let deadline = Instant::now() + PART_START_TIMEOUT;
-    let probe =
-        Probe::Postgres { password: server.password.to_owned(), address: lock(&inner.ports).address(&name) };
+    let probe = Probe::Postgres { url: server.admin_url() };
     // The children of a killed server take a moment to exit. Until then a new server refuses to start on the same
     // data, so the start is retried.
     let process = loop {
@@ -125,7 +130,10 @@ fn launch(inner: &Inner, part: &Part) -> anyhow::Result<Launch> {
         let ports = lock(&inner.ports);
         let at = (ports.host(&name), ports.get(&name));
         drop(ports);
-        let launch = redis::command(&folder, log, user, inner.secrets.get(&name), at)?;
+        if inner.options.tls {
+            certificates::write_for(&inner.authority, &Holder::Database(at.0.into()), &folder, user)?;
+        }
+        let launch = redis::command(&folder, log, user, inner.secrets.get(&name), at, inner.options.tls)?;
         return Ok(Launch { site: inner.site(&part.place), ..launch });
     }
     if part.service == Service::Global {
@@ -165,9 +173,11 @@ fn probe(inner: &Inner, part: &Part) -> Probe {
     let name = part.name();
     let ports = lock(&inner.ports);
     match (part.service, configs::operations_port(part)) {
-        (Service::Redis, _) => {
-            Probe::Redis { password: inner.secrets.get(&name).to_owned(), address: ports.address(&name) }
-        }
+        (Service::Redis, _) => Probe::Redis {
+            url: redis::url(inner.secrets.get(&name), &ports.address(&name), inner.options.tls),
+            ca_file: certificates::database_authority(&inner.options, &inner.part_folder(part))
+                .unwrap_or_default(),
+        },
         (_, Some(port)) => {
             Probe::Http { url: format!("{}/readyz", ports.url(&port)), http: inner.http.clone() }
         }
@@ -177,16 +187,16 @@ fn probe(inner: &Inner, part: &Part) -> Probe {
 
 /// How to check whether a process is ready.
 enum Probe {
-    Postgres { password: String, address: String },
-    Redis { password: String, address: String },
+    Postgres { url: String },
+    Redis { url: String, ca_file: PathBuf },
     Http { url: String, http: reqwest::Client },
 }
 
 impl Probe {
     async fn check(&self) -> Result<(), String> {
         match self {
-            Self::Postgres { password, address } => postgres::check_ready(password, address).await,
-            Self::Redis { password, address } => redis::check_ready(password, address).await,
+            Self::Postgres { url } => postgres::check_ready(url).await,
+            Self::Redis { url, ca_file } => redis::check_ready(url, ca_file).await,
             Self::Http { url, http } => ready(http, url).await,
         }
     }

@@ -8,6 +8,7 @@ use common::tls::authority::{Authority, Holder};
 use common::{RegionName, UserId};
 
 use super::files;
+use super::options::Options;
 use super::parts::{Part, Place, Service};
 use super::users::User;
 
@@ -82,4 +83,9 @@ pub fn setting(folder: &Path) -> Certificates {
         cert_file: folder.join(CERTIFICATE),
         key_file: folder.join(KEY),
     }
+}
+
+/// The file with which the owner of `folder` verifies Postgres and Redis; `None` if they have no TLS.
+pub fn database_authority(options: &Options, folder: &Path) -> Option<PathBuf> {
+    options.tls.then(|| folder.join(AUTHORITY))
 }

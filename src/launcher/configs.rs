@@ -80,14 +80,16 @@ pub fn mail_folder(folder: &std::path::Path) -> std::path::PathBuf {
 }
 
 impl ConfigInputs<'_> {
-    pub fn postgres_url(&self, place: &Place) -> String {
+    /// The URL for a client that can read the certificates in `folder`.
+    pub fn postgres_url(&self, place: &Place, folder: &std::path::Path) -> String {
         let name = format!("postgres-{place}");
-        postgres::url(self.secrets.get(&name), &self.ports.address(&name))
+        let ca_file = certificates::database_authority(self.options, folder);
+        postgres::url(self.secrets.get(&name), &self.ports.address(&name), ca_file.as_deref())
     }
 
     pub fn redis_url(&self, region: &RegionName) -> String {
         let name = format!("redis-{region}");
-        redis::url(self.secrets.get(&name), &self.ports.address(&name))
+        redis::url(self.secrets.get(&name), &self.ports.address(&name), self.options.tls)
     }
 
     fn registry_urls(&self) -> Vec<String> {
@@ -110,6 +112,9 @@ impl ConfigInputs<'_> {
         {
             config["otlp"] = json!({ "url": url });
         }
+        if self.options.tls && matches!(part.service, Service::Global | Service::Regional) {
+            config["require_tls"] = json!(true);
+        }
         toml::to_string(&config)
             .map(Some)
             .with_context(|| format!("cannot write the configuration of {part} as TOML"))
@@ -121,7 +126,7 @@ impl ConfigInputs<'_> {
             "ops_listen": self.ports.address("global.ops"),
             "grpc_listen": self.ports.listen("global.grpc"),
             "peer_tls": certificates::setting(folder),
-            "postgres_url": self.postgres_url(&Place::Global),
+            "postgres_url": self.postgres_url(&Place::Global, folder),
             "master_key": self.secrets.get("master-key"),
             "regions": self.regions,
             "log_format": self.options.log_format,
@@ -180,7 +185,7 @@ impl ConfigInputs<'_> {
             },
             "peer_tls": certificates::setting(folder),
             "http_url": self.ports.url(&format!("regional-{region}")),
-            "postgres_url": self.postgres_url(&Place::Region(region.clone())),
+            "postgres_url": self.postgres_url(&Place::Region(region.clone()), folder),
             "registry_urls": self.registry_urls(),
             "global_grpc_url": self.ports.url("global.grpc"),
             "master_key": self.secrets.get("master-key"),
@@ -231,6 +236,10 @@ impl ConfigInputs<'_> {
         });
         if let Some(requests) = self.options.max_in_flight {
             config["upstream"]["max_in_flight"] = json!(requests);
+        }
+        if let Some(ca_file) = certificates::database_authority(self.options, folder) {
+            config["redis_ca_file"] = json!(ca_file);
+            config["upstream"]["tls"] = json!(true);
         }
         if self.options.no_limits {
             config["limits"] = no_limits();

@@ -38,6 +38,8 @@ pub struct Options {
     pub home_per_sec: Option<u32>,
     /// Replaces the test payment provider if it has an account.
     pub stripe: StripeConfig,
+    /// Require TLS on the connections to services, Postgres and Redis. gRPC always uses it.
+    pub tls: bool,
     /// Print no progress on standard error.
     pub quiet: bool,
     /// Log format of the services.
@@ -69,6 +71,7 @@ impl Default for Options {
             max_in_flight: None,
             home_per_sec: None,
             stripe: StripeConfig::default(),
+            tls: false,
             quiet: true,
             log_format: LogFormat::Json,
             otlp_url: None,

@@ -299,7 +299,8 @@ impl Inner {
                 ..Run::default()
             };
             for place in self.places() {
-                run.postgres.insert(place.to_string(), inputs.postgres_url(&place));
+                let folder = self.part_folder(&Part::new(Service::Postgres, &place));
+                run.postgres.insert(place.to_string(), inputs.postgres_url(&place, &folder));
                 let operations: BTreeMap<String, String> = place
                     .services()
                     .iter()

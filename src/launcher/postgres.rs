@@ -9,7 +9,9 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use anyhow::Context;
+use percent_encoding::{NON_ALPHANUMERIC, percent_encode};
 
+use super::certificates;
 use super::files;
 use super::site::Site;
 use super::spawn::{Launch, Spawner};
@@ -30,26 +32,36 @@ pub struct Server<'a> {
     pub host: Ipv4Addr,
     pub port: u16,
     pub site: Option<Site>,
+    /// If set, the server requires TLS, with the certificate in its folder.
+    pub ca_file: Option<PathBuf>,
 }
 
-pub fn url(password: &str, address: &str) -> String {
-    format!("postgres://{ROLE}:{password}@{address}/{DATABASE}")
+/// With `ca_file`, the URL requires TLS.
+pub fn url(password: &str, address: &str, ca_file: Option<&Path>) -> String {
+    url_of(DATABASE, password, address, ca_file)
+}
+
+fn url_of(database: &str, password: &str, address: &str, ca_file: Option<&Path>) -> String {
+    let url = format!("postgres://{ROLE}:{password}@{address}/{database}");
+    let Some(file) = ca_file else { return url };
+    let file = percent_encode(file.as_os_str().as_encoded_bytes(), NON_ALPHANUMERIC);
+    format!("{url}?sslmode=verify-full&sslrootcert={file}")
 }
 
 /// Checks whether the server responds to queries.
-pub async fn check_ready(password: &str, address: &str) -> Result<(), String> {
-    let pool = migrations::pool(&admin_url(password, address), 1).map_err(|e| e.to_string())?;
+pub async fn check_ready(url: &str) -> Result<(), String> {
+    let pool = migrations::pool(url, 1).map_err(|e| e.to_string())?;
     let client = pool.get().await.map_err(|e| e.to_string())?;
     client.simple_query("SELECT 1").await.map_err(|e| e.to_string())?;
     Ok(())
 }
 
-/// The URL of the database `postgres`, which exists on every server.
-fn admin_url(password: &str, address: &str) -> String {
-    format!("postgres://{ROLE}:{password}@{address}/postgres")
-}
-
 impl Server<'_> {
+    /// The URL of the database `postgres`, which exists on every server.
+    pub fn admin_url(&self) -> String {
+        url_of("postgres", self.password, &self.address(), self.ca_file.as_deref())
+    }
+
     fn data(&self) -> PathBuf {
         self.folder.join("data")
     }
@@ -137,12 +149,25 @@ impl Server<'_> {
         ] {
             arguments.extend(["-c".into(), setting.into()]);
         }
+        if self.ca_file.is_some() {
+            // Outside of the data folder, so that the same data can also be used without TLS.
+            let (access, own) = (self.folder.join("hba.conf"), certificates::setting(&self.folder));
+            files::write_private(&access, b"hostssl all,replication all all scram-sha-256\n", self.user)?;
+            for setting in [
+                "ssl=on".to_owned(),
+                format!("ssl_cert_file={}", own.cert_file.display()),
+                format!("ssl_key_file={}", own.key_file.display()),
+                format!("hba_file={}", access.display()),
+            ] {
+                arguments.extend(["-c".into(), setting.into()]);
+            }
+        }
         Ok(self.launch(&postgres, arguments))
     }
 
     /// Creates the database and migrates its schema.
     pub async fn prepare(&self, schema: migrations::Schema) -> anyhow::Result<()> {
-        let pool = migrations::pool(&admin_url(self.password, &self.address()), 1)?;
+        let pool = migrations::pool(&self.admin_url(), 1)?;
         let client = pool.get().await?;
         let existing = client.query_opt("SELECT 1 FROM pg_database WHERE datname = $1", &[&DATABASE]).await?;
         if existing.is_none() {
@@ -150,7 +175,7 @@ impl Server<'_> {
         }
         let started = Instant::now();
         let migrated = schema
-            .migrate(&url(self.password, &self.address()))
+            .migrate(&url(self.password, &self.address(), self.ca_file.as_deref()))
             .await
             .with_context(|| format!("cannot migrate the schema of {}", self.name))?;
         if let migrations::Migrated::Applied(applied @ 1..) = migrated

@@ -4,16 +4,15 @@ use std::net::Ipv4Addr;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
-use tokio::net::TcpStream;
-
+use super::certificates;
 use super::files;
 use super::spawn::Launch;
 use super::tools;
 use super::users::User;
 
-pub fn url(password: &str, address: &str) -> String {
-    format!("redis://:{password}@{address}/")
+pub fn url(password: &str, address: &str, tls: bool) -> String {
+    let scheme = if tls { "rediss" } else { "redis" };
+    format!("{scheme}://:{password}@{address}/")
 }
 
 pub fn command(
@@ -22,14 +21,22 @@ pub fn command(
     user: Option<&User>,
     password: &str,
     (host, port): (Ipv4Addr, u16),
+    tls: bool,
 ) -> anyhow::Result<Launch> {
     let program = tools::redis()?;
     let config = folder.join("redis.conf");
-    let text = format!(
+    let mut text = format!(
         "bind {host}\nport {port}\nprotected-mode yes\nrequirepass {password}\nsave \"\"\nappendonly no\n\
          maxmemory 64mb\nmaxmemory-policy allkeys-lru\ndaemonize no\ndir \"{}\"\nlogfile \"\"\n",
         folder.display()
     );
+    if tls {
+        let own = certificates::setting(folder);
+        text += &format!("port 0\ntls-port {port}\ntls-auth-clients no\n");
+        for (name, file) in [("cert", own.cert_file), ("key", own.key_file), ("ca-cert", own.ca_file)] {
+            text += &format!("tls-{name}-file \"{}\"\n", file.display());
+        }
+    }
     files::write_private(&config, text.as_bytes(), user)?;
     Ok(Launch {
         program,
@@ -44,18 +51,14 @@ pub fn command(
 }
 
 /// Checks whether the server responds and accepts the password.
-pub async fn check_ready(password: &str, address: &str) -> Result<(), String> {
+pub async fn check_ready(url: &str, ca_file: &Path) -> Result<(), String> {
+    let client = gateway::redis_client(url, ca_file).map_err(|error| format!("{error:#}"))?;
     let ping = async {
-        let mut stream = BufReader::new(TcpStream::connect(address).await?);
-        stream.write_all(format!("AUTH {password}\r\nPING\r\n").as_bytes()).await?;
-        let mut response = String::new();
-        stream.read_line(&mut response).await?;
-        stream.read_line(&mut response).await?;
-        Ok::<_, std::io::Error>(response)
+        let mut connection = client.get_multiplexed_async_connection().await?;
+        redis::cmd("PING").query_async::<String>(&mut connection).await
     };
-    match tokio::time::timeout(Duration::from_secs(2), ping).await {
-        Ok(Ok(response)) if response == "+OK\r\n+PONG\r\n" => Ok(()),
-        Ok(Ok(response)) => Err(format!("unexpected response: {}", response.trim())),
+    match tokio::time::timeout(Duration::from_secs(2), Box::pin(ping)).await {
+        Ok(Ok(_)) => Ok(()),
         Ok(Err(error)) => Err(error.to_string()),
         Err(_) => Err("no response within 2 s".to_owned()),
     }

@@ -200,7 +200,8 @@ async fn occurrences(world: &World, personal_data: &[&str]) -> Vec<String> {
         }
     }
     for (place, url) in &run.redis {
-        let redis = redis::Client::open(url.as_str()).unwrap();
+        let ca_file = world.data.join(format!("servers/redis-{place}/ca.pem"));
+        let redis = gateway::redis_client(url, &ca_file).unwrap();
         let mut redis = redis.get_multiplexed_async_connection().await.unwrap();
         let keys: Vec<Vec<u8>> = redis::cmd("KEYS").arg("*").query_async(&mut redis).await.unwrap();
         for key in keys {

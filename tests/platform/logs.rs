@@ -33,7 +33,7 @@ impl Secrets {
 
 pub async fn walk(data: &Path) {
     let mut platform = tokio::process::Command::new(env!("CARGO_BIN_EXE_marquee"))
-        .args(["up", "--regions", "solo", "--empty", "--data"])
+        .args(["up", "--regions", "solo", "--empty", "--tls", "--data"])
         .arg(data)
         .env("RUST_LOG", "debug")
         .stdout(std::process::Stdio::null())

@@ -48,7 +48,11 @@ mod selling;
 mod services;
 mod tokens;
 mod traces;
+<<<<<<< HEAD
 mod upgrade;
+=======
+mod tunnel;
+>>>>>>> 4c83b2f (Run the platform tests with TLS on every connection)
 mod world;
 
 use std::future::Future;
@@ -111,6 +115,7 @@ fn options(regions: &[&str], data: &Path, demo: bool, hold_secs: Option<u64>) ->
         home_per_sec: Some(50),
         data: data.to_owned(),
         program: program(),
+        tls: true,
         ..Options::default()
     }
 }
@@ -263,7 +268,8 @@ async fn three_regions_that_change() {
         let mut options = options(&upgrade::REGIONS, folder.path(), false, None);
         options.spare_regions = vec![upgrade::JOINING.parse().unwrap()];
         match upgrade::previous_program() {
-            Some(previous) => options.program = previous,
+            // The previous release has no settings for TLS to services and databases.
+            Some(previous) => (options.program, options.tls) = (previous, false),
             None => options.initial_version = Some(common::version::OLDEST),
         }
         run(options, journeys! { "upgrade" => upgrade::walk }).await;

@@ -46,7 +46,9 @@ async fn operations_ports(world: &World) {
     }
     assert!(run.postgres.contains_key("global"), "run.json lists every database");
     for region in run.gateways.keys() {
-        assert!(run.postgres[region].starts_with("postgres://") && run.redis[region].starts_with("redis://"));
+        assert!(
+            run.postgres[region].starts_with("postgres://") && run.redis[region].starts_with("rediss://")
+        );
         for service in ["regional", "gateway", "raft"] {
             assert!(
                 names.contains(&(region.clone(), service.to_owned())),

@@ -5,14 +5,17 @@
 use std::collections::BTreeMap;
 use std::future::Future;
 use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
-use marquee::launcher::{Place, Platform, Service};
+use common::tls::names;
+use marquee::launcher::{Place, Platform, Service, certificates_in};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 use crate::client::{Client, Request, Response, list, text};
+use crate::tunnel;
 
 /// The content of `run.json`. Scripts read this file too, so its format is repeated here instead of using the
 /// launcher's types: an incompatible change of the format fails the tests.
@@ -69,6 +72,7 @@ pub struct World {
     pub seed: u64,
     http: reqwest::Client,
     counter: AtomicU64,
+    services: OnceLock<BTreeMap<String, Client>>,
 }
 
 impl World {
@@ -78,7 +82,14 @@ impl World {
             .pool_max_idle_per_host(128)
             .build()
             .expect("the HTTP client has no options that can fail");
-        Self { platform, data: data.to_owned(), seed, http, counter: AtomicU64::new(0) }
+        Self {
+            platform,
+            data: data.to_owned(),
+            seed,
+            http,
+            counter: AtomicU64::new(0),
+            services: OnceLock::new(),
+        }
     }
 
     pub fn run(&self) -> RunFile {
@@ -108,8 +119,16 @@ impl World {
     /// A client for each service that checks access tokens, connected to the service itself instead of a gateway.
     /// The keys are `global`, `regional-eu` and so on.
     pub fn services(&self) -> BTreeMap<String, Client> {
+        self.services.get_or_init(|| self.connect_to_services()).clone()
+    }
+
+    fn connect_to_services(&self) -> BTreeMap<String, Client> {
+        let region = self.run().gateways.into_keys().next().expect("at least one gateway");
+        let tls = certificates_in(&self.data.join(format!("servers/gateway-{region}"))).load().unwrap();
         let of = |name: String| {
-            let client = Client::new(self.http.clone(), &format!("http://{}", self.address(&name)));
+            let server = if name == "global" { names::GLOBAL } else { names::REGIONAL };
+            let client =
+                Client::new(self.http.clone(), &tunnel::open(tls.clone(), self.address(&name), server));
             (name, client)
         };
         let regions = self.run().gateways.into_keys();
