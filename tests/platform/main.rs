@@ -48,11 +48,8 @@ mod selling;
 mod services;
 mod tokens;
 mod traces;
-<<<<<<< HEAD
-mod upgrade;
-=======
 mod tunnel;
->>>>>>> 4c83b2f (Run the platform tests with TLS on every connection)
+mod upgrade;
 mod world;
 
 use std::future::Future;

@@ -225,7 +225,7 @@ async fn check(
         let region = permissions
             .region_of(&path_params(request).await?)
             .filter(|_| permissions.service_region.is_some());
-        if !region.as_ref().is_some_and(|region| authority.operator_may(&region, resource, action)) {
+        if !region.as_ref().is_some_and(|region| authority.operator_may(region, resource, action)) {
             refused("role", resource, action);
             return Err(Problem::forbidden());
         }
