@@ -1,10 +1,10 @@
-//! Delays this voter's elections while the leader is slow and not lost.
+//! Delays this voter's elections while the leader is slow and not lost, and advances them when it has exited.
 //!
 //! openraft starts an election after a fixed time without a message from the leader. On an overloaded machine, messages can
 //! be further apart than that. Each election then replaces a leader that works, and the next one begins before the votes
 //! have arrived. So this module turns openraft's elections off until the silence is long for the present leader, and while a
-//! candidate waits for late votes. It never starts an election itself: with fast responses, elections begin as
-//! early as openraft alone would begin them.
+//! candidate waits for late votes. With fast responses, elections begin as early as openraft alone would begin
+//! them. They begin earlier only if the leader's port refuses connections.
 
 use std::convert::Infallible;
 use std::sync::Arc;
@@ -12,9 +12,12 @@ use std::time::Duration;
 
 use common::BootTime;
 use openraft::ServerState;
-use tokio::time::{MissedTickBehavior, interval};
+use tokio::time::{MissedTickBehavior, interval, sleep};
 
+use crate::disk::voter_of;
+use crate::exits::Probe;
 use crate::node::Node;
+use crate::probes;
 
 /// Shorter than openraft's own interval for checking the election timeout.
 const TICK: Duration = Duration::from_millis(100);
@@ -80,6 +83,42 @@ pub async fn run(node: Arc<Node>, election_timeout: Duration) -> Infallible {
         let is_over = !node.network().waits_for_votes() || candidacy.may_repeat(election_timeout, now);
         node.raft().runtime_config().elect(is_over && node.contact().is_silent_for_long(LONGEST_DELAY));
     }
+}
+
+/// Starts an election when the leader is silent and its port refuses connections. Voters reject candidates during the
+/// leader's lease, so this waits for `longest_lease`; openraft would wait for an election timeout on top of it. Runs until
+/// dropped.
+pub async fn replace_exited_leaders(node: Arc<Node>, longest_lease: Duration) -> Infallible {
+    // The beginning of the last silence in which the leader was probed.
+    let mut probed: Option<BootTime> = None;
+    loop {
+        sleep(TICK).await;
+        let Some(contact) = node.contact().last_contact() else { continue };
+        if probed == Some(contact) || contact.elapsed() < longest_lease / 2 {
+            continue;
+        }
+        probed = Some(contact);
+        let Some(url) = leader_to_succeed(&node) else { continue };
+        let (probe, _) = probes::connect(&url).await;
+        if probe != Probe::Refused {
+            continue;
+        }
+        sleep(longest_lease.saturating_sub(contact.elapsed())).await;
+        if node.contact().last_contact() == Some(contact) && leader_to_succeed(&node) == Some(url) {
+            tracing::info!("the registry's leader refuses connections; starting an election");
+            // Fails only if raft has stopped, which ends the process.
+            let _ = node.raft().trigger().elect().await;
+        }
+    }
+}
+
+/// The leader's URL, if this voter is the first of its followers. Two candidates at once would split the vote.
+fn leader_to_succeed(node: &Node) -> Option<String> {
+    let metrics = node.metrics();
+    let leader = metrics.current_leader?;
+    let first =
+        metrics.membership_config.voter_ids().filter(|id| *id != leader).min_by_key(|id| voter_of(*id));
+    node.peer(leader).filter(|_| first == Some(node.id())).map(|peer| peer.url.clone())
 }
 
 #[cfg(test)]

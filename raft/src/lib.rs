@@ -8,6 +8,7 @@
 //! - `elections`, `runtime`: adapt openraft's fixed timeouts to slow voters.
 //! - `liveness`, `moves`: pure rules that decide which processes and regions are lost, and which shows move.
 //!   `supervisor` executes their commands on the leader.
+//! - `probes`, `exits`: detect by refused connections that a process has exited.
 //! - `upgrade`: which versions the processes support, and when the platform's version may rise.
 //! - [`client`]: for the services that use the registry.
 //!
@@ -18,6 +19,7 @@ pub mod client;
 mod config;
 mod disk;
 mod elections;
+mod exits;
 mod leadership;
 mod liveness;
 mod membership;
@@ -26,6 +28,7 @@ mod moves;
 mod network;
 mod node;
 mod peer;
+mod probes;
 mod proposals;
 mod recovery;
 mod run;

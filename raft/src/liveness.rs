@@ -9,13 +9,15 @@
 //! - A voter that was suspended itself (a paused machine, SIGSTOP) ignores the time that passed meanwhile.
 //! - Where a region's heartbeats were far apart shortly before, as on an overloaded machine, its timeouts are longer
 //!   ([`SilenceLimit`]).
+//! - Only a process that has exited ([`Exits`]) is lost before its timeout.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use common::timeouts::SilenceLimit;
 use common::{BootTime, RegionName};
 
+use crate::exits::Exits;
 use crate::state::{Command, RegionRecord, RegionState, Registry};
 
 /// How long heartbeats may be missing before a process or region is lost.
@@ -80,6 +82,9 @@ pub struct LivenessTracker {
     silence: TotalSilence,
     /// The previous leader, until a process of its region sends a heartbeat.
     previous_leader: Option<PreviousLeader>,
+    exits: Exits,
+    /// Regions whose last process has exited, until their next healthy heartbeat.
+    exited_regions: BTreeSet<RegionName>,
 }
 
 /// A period in which no region sends heartbeats.
@@ -98,20 +103,35 @@ impl LivenessTracker {
     pub fn new(timeouts: Timeouts) -> Self {
         let (pauses, sessions, regions) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
         let silence = TotalSilence { ongoing: true, ..TotalSilence::default() };
-        Self { timeouts, pauses, sessions, regions, checked_at: None, silence, previous_leader: None }
+        Self {
+            timeouts,
+            pauses,
+            sessions,
+            regions,
+            checked_at: None,
+            silence,
+            previous_leader: None,
+            exits: Exits::default(),
+            exited_regions: BTreeSet::new(),
+        }
+    }
+
+    pub fn exits(&mut self) -> &mut Exits {
+        &mut self.exits
     }
 
     /// Resets all timers after this voter's election, as earlier heartbeats went to the previous leader.
     /// [`Self::due`] must be called right after.
     pub fn reset(&mut self, previous: Option<PreviousLeader>) {
-        let pauses = std::mem::take(&mut self.pauses);
-        *self = Self { pauses, previous_leader: previous, ..Self::new(self.timeouts.clone()) };
+        let (pauses, exits) = (std::mem::take(&mut self.pauses), std::mem::take(&mut self.exits));
+        *self = Self { pauses, exits, previous_leader: previous, ..Self::new(self.timeouts.clone()) };
     }
 
     pub fn record(&mut self, session: u64, region: &RegionName, beat: HeartbeatReport, now: BootTime) {
         if let Some(before) = self.sessions.insert(session, now) {
             self.record_pause(region, now.since(before), now);
         }
+        self.exits.record_heartbeat(session, now);
         if !beat.healthy {
             return;
         }
@@ -126,6 +146,7 @@ impl LivenessTracker {
             healthy_since: beat.caught_up.then_some(healthy_since),
         };
         self.regions.insert(region.clone(), health);
+        self.exited_regions.remove(region);
     }
 
     /// Records a heartbeat of a process whose session has ended. If it ended for silence, the process was slow and not lost,
@@ -150,7 +171,9 @@ impl LivenessTracker {
     pub fn is_healthy(&self, region: &RegionName, now: BootTime) -> bool {
         self.regions.get(region).is_some_and(|health| {
             let timeout = self.timeout(region, self.timeouts.region, now);
-            health.received_any && now.since(health.last_contact) <= timeout
+            health.received_any
+                && now.since(health.last_contact) <= timeout
+                && !self.exited_regions.contains(region)
         })
     }
 
@@ -179,12 +202,29 @@ impl LivenessTracker {
         if self.silence.ongoing {
             return Vec::new();
         }
-        let mut commands = self.lost_sessions(registry, now);
+        let exited = self.detect_exits(registry, now);
+        let mut commands = self.lost_sessions(registry, &exited, now);
         commands.extend(self.region_changes(registry, now));
         commands
     }
 
-    fn lost_sessions(&self, registry: &Registry, now: BootTime) -> Vec<Command> {
+    /// Returns the sessions whose processes have exited, and records the regions that have no other session.
+    fn detect_exits(&mut self, registry: &Registry, now: BootTime) -> Vec<u64> {
+        let mut all_exited = Vec::new();
+        // The processes of a draining region are restarted on purpose.
+        for region in registry.regions().filter(|region| region.state != RegionState::Draining) {
+            let sessions = registry.sessions().filter(|session| session.region == region.name);
+            let (exited, others): (Vec<u64>, Vec<u64>) =
+                sessions.map(|session| session.no).partition(|no| self.exits.has_exited(*no, now));
+            if !exited.is_empty() && others.is_empty() {
+                self.exited_regions.insert(region.name.clone());
+            }
+            all_exited.extend(exited);
+        }
+        all_exited
+    }
+
+    fn lost_sessions(&self, registry: &Registry, exited: &[u64], now: BootTime) -> Vec<Command> {
         let silence = |no: u64| self.sessions.get(&no).map_or(Duration::ZERO, |at| now.since(*at));
         let is_lost = |no: u64, region: &RegionName| {
             let timeout = self.timeout(region, self.timeouts.session, now);
@@ -193,7 +233,9 @@ impl LivenessTracker {
             silence(no)
                 > if has_live_process { timeout } else { self.timeout(region, self.timeouts.region, now) }
         };
-        let lost = registry.sessions().filter(|session| is_lost(session.no, &session.region));
+        let lost = registry
+            .sessions()
+            .filter(|session| exited.contains(&session.no) || is_lost(session.no, &session.region));
         lost.map(|session| Command::CloseSession { no: session.no }).collect()
     }
 
@@ -245,6 +287,9 @@ impl LivenessTracker {
     }
 
     fn is_region_lost(&self, region: &RegionName, now: BootTime) -> bool {
+        if self.exited_regions.contains(region) {
+            return true;
+        }
         let Some(health) = self.regions.get(region) else { return false };
         let waited = now.since(health.last_contact);
         if !health.received_any && !self.silence.processes_survived {
@@ -260,6 +305,8 @@ impl LivenessTracker {
 
 #[cfg(test)]
 mod tests {
+    mod probes;
+
     use super::*;
     use crate::state::OpenSession;
 

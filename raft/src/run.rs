@@ -24,6 +24,7 @@ use crate::metrics::{self, Metrics};
 use crate::network::MESSAGE_BYTES_MAX;
 use crate::node::Node;
 use crate::peer::PeerService;
+use crate::probes;
 use crate::service::RegistryService;
 use crate::supervisor;
 
@@ -53,6 +54,7 @@ pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> 
     metrics::export_disk_space(prometheus::default_registry(), &config.data_dir)?;
     let (bootstrap, moves) = (config.bootstrap, config.moves.clone());
     let election_timeout = Duration::from_millis(config.election_slice_ms().1);
+    let longest_lease = Duration::from_millis(config.election_max_ms);
     let replace_after = Duration::from_millis(config.replace_disk_after_ms);
     let listen = config.listen.parse().context("`listen`")?;
     let incoming = TcpIncoming::bind(listen)
@@ -99,6 +101,8 @@ pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> 
         error = monitor(&node, &metrics, &leader, &vote) => Err(error),
         never = supervisor::run(Arc::clone(&node), moves, metrics.clone()) => match never {},
         never = elections::run(Arc::clone(&node), election_timeout) => match never {},
+        never = elections::replace_exited_leaders(Arc::clone(&node), longest_lease) => match never {},
+        never = probes::run(Arc::clone(&node)) => match never {},
     };
     drop((bootstrapping, connections, replacing));
     server_stop.cancel();

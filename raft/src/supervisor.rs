@@ -13,6 +13,7 @@ use futures::future::join_all;
 use tokio::time::{MissedTickBehavior, interval};
 
 use crate::config::MovesConfig;
+use crate::exits::Probe;
 use crate::liveness::{CHECK_PAUSE_MAX, HeartbeatReport, LivenessTracker, PreviousLeader, Timeouts};
 use crate::metrics::Metrics;
 use crate::moves::{Due, Limits, Search};
@@ -50,6 +51,15 @@ impl Heartbeats {
     /// Records a heartbeat of a process whose session has ended.
     pub fn record_ended(&self, region: &RegionName) {
         self.liveness().record_ended(region, BootTime::now());
+    }
+
+    pub fn record_probe(&self, session: u64, probe: Probe) {
+        self.liveness().exits().record_probe(session, probe, BootTime::now());
+    }
+
+    /// Discards the evidence about sessions that have ended.
+    pub fn retain_evidence(&self, is_open: impl Fn(u64) -> bool) {
+        self.liveness().exits().retain(is_open);
     }
 
     /// Whether the region is healthy, and for how long without a break, with its journals caught up.

@@ -200,6 +200,30 @@ async fn a_new_leader_restarts_the_timers_and_continues_the_supervision() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn a_region_whose_port_closes_is_down_without_a_timeout() {
+    let group = Group::started(1, |config| {
+        config.liveness.region_timeout_ms = 3_600_000;
+        config.liveness.boot_patience_ms = 3_600_000;
+    });
+    let (client, stop) = (group.client(), CancellationToken::new());
+    let view = client.watch(stop.clone());
+    let _stop = stop.drop_guard();
+    let is_down = || view.regions().iter().any(|r| r.name == region("us") && r.state == RegionState::Down);
+    let survivor = Process::start(&client, "eu", "http://eu-0").await;
+    let address = common::loopback::unused_address().unwrap();
+    let port = tokio::net::TcpListener::bind(address).await.unwrap();
+    client.open_session(&region("us"), "http://us-0", &format!("http://{address}"), vec![]).await.unwrap();
+    // The voter has recorded the first probe when it begins the second.
+    for _ in 0..2 {
+        drop(tokio::time::timeout(Duration::from_secs(60), port.accept()).await.unwrap().unwrap());
+    }
+    survivor.wait_for_heartbeats(5).await;
+    assert!(!is_down(), "a silent process with an open port may be paused");
+    drop(port);
+    until("the region to be down", async || is_down().then_some(())).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn a_dead_processs_session_ends_within_two_seconds_if_others_are_running() {
     let platform = Platform::start().await;
     let second = Process::start(&platform.client, "eu", "http://eu-1").await;

@@ -334,12 +334,15 @@ async fn whole_region(world: &World) {
         "kills all of {owner}: sold seats stay sold, held seats can be paid, and selling continues"
     ));
     assert_eq!(owner, "eu", "a new show is owned by its home region");
+    // The seat map must be read before the show has a new owner. Without a majority, the registry cannot name one.
+    kill(world, "ap", Some("raft")).await;
     kill(world, &owner, None).await;
     let killed = Instant::now();
     let map = customer.get(&path).await;
     step(&format!("read the seat map {:?} after the kill", killed.elapsed()));
     map.ok(200);
     assert!(map.header("x-show-epoch") == "1" && map.header("x-may-be-stale") == "true", "{map}");
+    start(world, "ap", Some("raft")).await;
     let request = customer.post_once(&format!("/v1/shows/{}/reservations", show.id), adults(&["A3"]));
     retry_until_answered("a reservation by another region", FAILOVER_DEADLINE, request).await.ok(201);
     step(&format!("reserved a seat {:?} after the kill", killed.elapsed()));

@@ -268,7 +268,9 @@ impl<'a> ProxyAttempt<'a> {
         if Instant::now() + pause >= self.deadline {
             return false;
         }
-        tokio::time::sleep(pause).await;
+        // A new owner can be called at once.
+        let (show, epoch) = (self.destination.show(), self.epoch_when_sent);
+        owner_change::wait_for_new_epoch(self.app, show, epoch, pause, self.deadline).await;
         self.app.metrics.retries.inc();
         true
     }

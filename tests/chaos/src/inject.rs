@@ -112,12 +112,7 @@ impl Injector {
                 self.stop(at, &[service]);
             }
             Fault::StopRegion(at) => self.stop(at, &Service::ALL),
-            Fault::CutOff(at) => self.wan.change(|links| {
-                for other in (0..=GLOBAL).filter(|other| *other != at) {
-                    links.change(at, other, |link| link.cut = true);
-                    links.change(other, at, |link| link.cut = true);
-                }
-            }),
+            Fault::CutOff(at) => self.wan.cut_off(at),
             Fault::CutOneWay(from, to) => {
                 self.wan.change(|links| links.change(from, to, |link| link.cut = true));
                 return Ok(None);

@@ -12,18 +12,20 @@ use super::report::{Part, percentile};
 use super::test_bed::TestBed;
 use crate::places::REGIONS;
 use crate::progress::print_progress;
+use crate::wan::{Links, Wan};
 
-/// The limit that the protocol promises.
-const TARGET_SECS: f64 = 5.0;
+/// The targets for the first show and for 99 % of the shows: if ports refuse connections, and if the region is silent.
+const TARGET_SECS: (f64, f64) = (1.5, 2.5);
+const SILENT_TARGET_SECS: (f64, f64) = (5.0, 5.0);
 const PATIENCE: Duration = Duration::from_secs(90);
 const AGAIN_AFTER: Duration = Duration::from_millis(50);
 
-pub async fn measure(bed: &TestBed, rounds: usize) -> anyhow::Result<Part> {
+/// With `cut`, the region is also cut off in that network, so that it sends no packet, as after a power failure.
+pub async fn measure(bed: &TestBed, rounds: usize, cut: Option<&Wan>) -> anyhow::Result<Part> {
     let known = bed.view.len();
     let (mut first, mut nearly_all, mut all, mut refused) = (vec![], vec![], vec![], vec![]);
-    // The registry's leader restarts all timeouts after its election, so the result depends on whether the leader is
-    // lost as well.
-    let (mut with_leader, mut without) = (vec![], vec![]);
+    // If the registry's leader is lost as well, an election comes first.
+    let (mut with_leader, mut without) = (Vec::<usize>::new(), Vec::<usize>::new());
     for round in 0..rounds {
         // A different region in each round, so that the shows that are only registered remain spread over the
         // regions.
@@ -34,6 +36,9 @@ pub async fn measure(bed: &TestBed, rounds: usize) -> anyhow::Result<Part> {
         bed.rest().await?;
         let owned = bed.view.counts().get(&super::test_bed::region(lost)).map_or(0, |counts| counts.owned);
         let leads = bed.registry.leader_status().await?.leader == REGIONS[lost];
+        if let Some(wan) = cut {
+            wan.cut_off(lost);
+        }
         let began = bed.lose(lost).await?;
         let served = join_all((0..bed.shows.len()).map(|no| until_served(bed, no, lost, began))).await;
         let failed: usize = served.iter().map(|(_, failed)| failed).sum();
@@ -43,7 +48,7 @@ pub async fn measure(bed: &TestBed, rounds: usize) -> anyhow::Result<Part> {
         nearly_all.push(percentile(&after, 99));
         all.push(after.iter().copied().fold(0.0, f64::max));
         refused.push(failed as f64);
-        if leads { &mut with_leader } else { &mut without }.push(nearly_all[round]);
+        if leads { &mut with_leader } else { &mut without }.push(round);
         print_progress(&format!(
             "{}{} lost with {owned} shows: first success after {:.2} s, 99 % {:.2} s, all {:.2} s",
             REGIONS[lost],
@@ -52,26 +57,35 @@ pub async fn measure(bed: &TestBed, rounds: usize) -> anyhow::Result<Part> {
             nearly_all[round],
             all[round]
         ));
+        if let Some(wan) = cut {
+            wan.change(Links::heal);
+        }
         bed.bring_back(lost).await?;
         // After the last round there is no need to wait while the region's many other shows move back for minutes.
         if round + 1 < rounds {
             bed.rest().await?;
         }
     }
-    let (name, shows) = if known > HOT {
+    let (name, shows) = if cut.is_some() {
+        ("failover-silent".to_owned(), format!("{HOT} shows, its network cut"))
+    } else if known > HOT {
         (format!("failover-{}", known - HOT), format!("{HOT} shows, {} more registered", known - HOT))
     } else {
         ("failover".to_owned(), format!("{HOT} shows"))
     };
     let mut part = Part::new(name, format!("kill -9 of a whole region: {shows}, 80 ms between regions"));
-    part.add("until the first of its shows sells", "s", first);
-    part.at_most(TARGET_SECS);
-    part.add("until 99 % of them sell", "s", nearly_all);
-    part.at_most(TARGET_SECS);
+    let targets = if cut.is_some() { SILENT_TARGET_SECS } else { TARGET_SECS };
+    part.add("until the first of its shows sells", "s", first.clone());
+    part.at_most(targets.0);
+    part.add("until 99 % of them sell", "s", nearly_all.clone());
+    part.at_most(targets.1);
     part.add("until all of them sell", "s", all);
     for (of, led) in [(without, "did not lead"), (with_leader, "led")] {
         if !of.is_empty() {
-            part.add(format!("99 %, where the region {led} the registry"), "s", of);
+            for (what, secs) in [("the first", &first), ("99 %", &nearly_all)] {
+                let secs: Vec<f64> = of.iter().map(|round| secs[*round]).collect();
+                part.add(format!("{what}, where the region {led} the registry"), "s", secs);
+            }
         }
     }
     part.add("requests that failed meanwhile and were repeated", "requests", refused);

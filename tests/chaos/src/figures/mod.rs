@@ -39,7 +39,8 @@ const REGISTERED: usize = 100_000;
 /// The maximum time for which seats can be held, so that no reservation expires during a measurement.
 const HOLD_SECS: u64 = 3_600;
 
-const PARTS: [&str; 6] = ["latency", "moves", "catch-up", "failover", "failover-100000", "throughput"];
+const PARTS: [&str; 7] =
+    ["latency", "moves", "catch-up", "failover", "failover-silent", "failover-100000", "throughput"];
 
 pub fn run(marquee: &Path, arguments: &Arguments, apart: Separation, rounds: usize) -> anyhow::Result<()> {
     anyhow::ensure!(
@@ -101,10 +102,11 @@ async fn apart(
             "latency" => latency::measure(&bed, rounds).await,
             "moves" => moves::measure(&bed, rounds).await,
             "catch-up" => catch_up::measure(&bed, rounds).await,
-            "failover" => failover::measure(&bed, rounds).await,
+            "failover" => failover::measure(&bed, rounds, None).await,
+            "failover-silent" => failover::measure(&bed, rounds, Some(&places.wan)).await,
             _ => {
                 bed.register(REGISTERED).await?;
-                failover::measure(&bed, rounds).await
+                failover::measure(&bed, rounds, None).await
             }
         };
         results.add(measured.context((*part).to_owned())?)?;

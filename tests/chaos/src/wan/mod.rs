@@ -12,6 +12,8 @@ use std::sync::{Arc, Mutex};
 
 pub use queue::{Link, Links};
 
+use crate::places::GLOBAL;
+
 /// A handle to the links and their packet counters.
 #[derive(Clone)]
 pub struct Wan(Arc<Inner>);
@@ -33,6 +35,16 @@ impl Wan {
 
     pub fn change(&self, change: impl FnOnce(&mut Links)) {
         change(&mut self.0.links.lock().expect("no code panics while holding it"));
+    }
+
+    /// Cuts the links between a region and all other places except the customers.
+    pub fn cut_off(&self, region: usize) {
+        self.change(|links| {
+            for other in (0..=GLOBAL).filter(|other| *other != region) {
+                links.change(region, other, |link| link.cut = true);
+                links.change(other, region, |link| link.cut = true);
+            }
+        });
     }
 
     /// The present state of one direction.
