@@ -62,8 +62,8 @@ sim: setup ## Run the simulation: SEEDS=100000 runs for a night, SEED=n prints o
 year: setup ## Simulate a year of a chain and compare its books with the provider's: SEED=n, DAYS=30, FAULTS=all
 	SEED=$(SEED) DAYS=$(DAYS) FAULTS=$(FAULTS) cargo run --locked -p simulation --bin year
 
-chaos: setup ## Run a platform while injecting real faults: MINUTES=60 runs longer, SEED=n repeats a schedule
-	@scripts/chaos --minutes $(or $(MINUTES),3) $(if $(SEED),--seed $(SEED)) $(ARGS)
+chaos: setup ## Run a platform while injecting real faults: MINUTES=60 runs longer, SEED=n repeats a schedule, ALERTS=1 checks the alerts
+	@ALERTS=$(ALERTS) scripts/chaos --minutes $(or $(MINUTES),3) $(if $(SEED),--seed $(SEED)) $(ARGS)
 
 clean: ## Remove build output and downloaded tools
 	cargo clean

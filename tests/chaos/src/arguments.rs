@@ -28,6 +28,8 @@ pub struct Arguments {
     pub wanted: bool,
     /// Keep the platform's data in this folder for later inspection.
     pub keep: Option<PathBuf>,
+    /// Run this Prometheus program beside the platform, and check its alerts.
+    pub prometheus: Option<PathBuf>,
 }
 
 /// The duration within the test suite, which shares the machine with other tests.
@@ -52,6 +54,7 @@ impl Arguments {
             program: None,
             wanted: false,
             keep: None,
+            prometheus: None,
         };
         let (mut words, mut rate, mut seed) = (words.iter(), None, None);
         while let Some(word) = words.next() {
@@ -72,6 +75,7 @@ impl Arguments {
                 }
                 "--loopback" => arguments.loopback = true,
                 "--program" => arguments.program = Some(value()?.into()),
+                "--prometheus" => arguments.prometheus = Some(value()?.into()),
                 "--only" => arguments.only = Some(value()?.clone()),
                 "--keep" => arguments.keep = Some(value()?.into()),
                 // Arguments of the test harness.
@@ -88,7 +92,7 @@ impl Arguments {
                     Some(("--test-threads" | "--skip" | "--format" | "--color", _)) => {}
                     _ => bail!(
                         "unknown argument `{other}`; use --minutes, --seconds, --seed, --rate, --out, --only, --keep, \
-                         --figures, --loopback, --program"
+                         --figures, --loopback, --program, --prometheus"
                     ),
                 },
             }

@@ -8,6 +8,7 @@
 //! and process namespaces that the kernel removes when their first process exits, for whatever reason. On loopback
 //! the launcher binds the lifetime of its processes to that of the run.
 
+mod alerts;
 mod arguments;
 mod bank;
 mod faults;

@@ -4,12 +4,13 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
-use anyhow::{Context, bail};
+use anyhow::{Context, bail, ensure};
 use marquee::launcher::{Options, Platform};
 use tempfile::TempDir;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
+use crate::alerts::{self, Prometheus};
 use crate::arguments::Arguments;
 use crate::faults::{BREATH, FILL_DISK, Planned, schedule};
 use crate::inject::{self, Injector};
@@ -44,7 +45,10 @@ pub fn run(marquee: &Path, arguments: &Arguments, apart: Separation) -> anyhow::
     // The small disk requires a mount, and so namespaces.
     let possible = |kind: &str| apart == Separation::Namespaces || kind != FILL_DISK;
     let wanted = |kind: &str| arguments.only.as_deref().is_none_or(|only| kind.starts_with(only));
-    let planned = schedule(arguments.seed, arguments.lasting, |kind| wanted(kind) && possible(kind));
+    let mut planned = schedule(arguments.seed, arguments.lasting, |kind| wanted(kind) && possible(kind));
+    if arguments.prometheus.is_some() {
+        planned = alerts::lengthen(&planned, arguments.lasting);
+    }
     print_progress(&format!(
         "seed {}, {} faults in {} s; repeat with --seed {}",
         arguments.seed,
@@ -164,6 +168,10 @@ async fn on_platform(
     print_progress(&format!("{} shows, {} customers", stage.shows.len(), stage.customers.len()));
     let operator = stage.operator.clone();
     let mut injector = Injector::new(platform.clone(), places.wan.clone(), places.sites.clone(), operator)?;
+    let prometheus = match &arguments.prometheus {
+        Some(program) => Some(Prometheus::start(program, &run, &arguments.out).await?),
+        None => None,
+    };
     let load = Load::new(stage, arguments.seed)?;
     let closing = CancellationToken::new();
     let _closes = closing.clone().drop_guard();
@@ -236,6 +244,11 @@ async fn on_platform(
     let sold = attempts.iter().any(|attempt| matches!(attempt.outcome, Outcome::Ok { .. }));
     if !sold {
         bail!("nothing was sold, so nothing was tested");
+    }
+    if let Some(prometheus) = prometheus {
+        let wrong = prometheus.check(&happened, load.record.now()).await?;
+        ensure!(wrong.is_empty(), "the monitoring is wrong:\n{}", wrong.join("\n"));
+        print_progress("the alerts are as expected, and every query of the dashboard returns data");
     }
     Ok(judgement.wrong.is_empty() && notices && healed_after.is_some())
 }
