@@ -16,3 +16,11 @@ tests:
     alert_rule_test:
       - { eval_time: 70m, alertname: VersionsDiffer, exp_alerts: [] }
       - { eval_time: 260m, alertname: VersionsDiffer, exp_alerts: [{ exp_labels: { severity: ticket } }] }
+  # A voter runs the new release and restarts once. The upgrade is finished after 27 hours.
+  - interval: 1m
+    input_series:
+      - { series: 'marquee_registry_upgrade_unfinished{region="eu"}', values: "1x600 stale _x10 1x1000 0x100" }
+    alert_rule_test:
+      - { eval_time: 23h, alertname: UpgradeUnfinished, exp_alerts: [] }
+      - { eval_time: 25h, alertname: UpgradeUnfinished, exp_alerts: [{ exp_labels: { severity: ticket } }] }
+      - { eval_time: 28h, alertname: UpgradeUnfinished, exp_alerts: [] }

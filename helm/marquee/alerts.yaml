@@ -137,6 +137,12 @@ groups:
         for: 10m
         labels: { severity: ticket }
         annotations: { summary: "The disk of a voter in {{ $labels.region }} has {{ $value | humanizePercentage }} left; a voter stops when it is full" }
+      - alert: UpgradeUnfinished
+        # The range bridges a voter's restart, which would otherwise restart the day.
+        expr: min(last_over_time(marquee_registry_upgrade_unfinished[15m])) == 1
+        for: 1d
+        labels: { severity: ticket }
+        annotations: { summary: "A new release has run for a day, but its features are off until the upgrade is finished" }
 
   # For the Prometheus that scrapes `global`.
   - name: marquee-global

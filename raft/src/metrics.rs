@@ -49,6 +49,8 @@ pub struct Metrics {
     pub callers_refused: IntCounter,
     /// Open sessions, by region.
     pub sessions: IntGaugeVec,
+    /// 1 while this program supports a newer platform version than the one in force.
+    pub upgrade_unfinished: IntGauge,
 }
 
 impl Metrics {
@@ -100,6 +102,10 @@ impl Metrics {
             commit_duration_seconds: Histogram::with_opts(commit.buckets(buckets))?,
             shows: IntGauge::new("marquee_registry_shows", "Shows in the ownership registry.")?,
             owner_changes,
+            upgrade_unfinished: IntGauge::new(
+                "marquee_registry_upgrade_unfinished",
+                "1 while this voter supports a newer platform version than the one in force.",
+            )?,
             voters: IntGauge::new("marquee_raft_voters", "The voters of the registry.")?,
             losses_tolerated: IntGauge::new(
                 "marquee_raft_losses_tolerated",
@@ -124,7 +130,7 @@ impl Metrics {
     }
 
     pub fn register(&self, registry: &Registry) {
-        let all: [Box<dyn Collector>; 16] = [
+        let all: [Box<dyn Collector>; 17] = [
             Box::new(self.is_leader.clone()),
             Box::new(self.has_leader.clone()),
             Box::new(self.term.clone()),
@@ -139,6 +145,7 @@ impl Metrics {
             Box::new(self.region_state.clone()),
             Box::new(self.callers_refused.clone()),
             Box::new(self.sessions.clone()),
+            Box::new(self.upgrade_unfinished.clone()),
             Box::new(self.voters.clone()),
             Box::new(self.losses_tolerated.clone()),
         ];

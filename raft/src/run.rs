@@ -186,5 +186,8 @@ async fn monitor(node: &Node, metrics: &Metrics, leader: &Dependency, vote: &Dep
         let applied = node.registry().read();
         metrics.set(&raft, known.is_some(), applied.registry.show_count());
         metrics.set_regions(&applied.registry);
+        metrics
+            .upgrade_unfinished
+            .set(i64::from(applied.registry.platform().version < common::version::NEWEST));
     }
 }

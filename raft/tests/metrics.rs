@@ -25,6 +25,7 @@ async fn a_voter_exports_its_metrics() {
         "marquee_raft_voters 1",
         "marquee_raft_losses_tolerated 0",
         "marquee_raft_disk_free_bytes",
+        "marquee_registry_upgrade_unfinished",
         "marquee_registry_owner_changes_total{reason=\"store_lost\"} 0",
         "marquee_raft_last_log_index",
         "marquee_raft_applied_index",
