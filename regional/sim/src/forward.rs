@@ -4,7 +4,7 @@
 use common::{GiftCodeId, PaymentId, RedemptionId, RefundId, ShowId};
 use jiff::Timestamp;
 use show::book::{BookCommand, Debit, VoucherUse};
-use show::exchange::{ExchangeCommand, PutBack};
+use show::exchange::ExchangeCommand;
 use show::refund_steps::Refunded;
 use show::steps::{Charge, ChargeStatus};
 use show::vouchers::{RedemptionStatus, VoucherCommand};
@@ -93,8 +93,8 @@ impl World {
         let old = show.trade_in(&successor)?.reservation.show();
         let first = RefundId::new(old, wall(self.now, 0), chance);
         let command = match *call {
-            ProviderCall::Refund { refund, amount, .. } => {
-                ExchangeCommand::PutBack(PutBack { payment, refund, amount }, first)
+            ProviderCall::Refund { refund, .. } => {
+                ExchangeCommand::PutBack(show.put_back_for(refund)?.1, first)
             }
             _ => ExchangeCommand::Take(show.take_for(payment)?, first),
         };

@@ -78,6 +78,8 @@ impl Statement {
     fn add_journal(&mut self, show: &Show, movements: &Movements) {
         for movement in &movements.all {
             let (figure, sign) = match (movement.kind, movement.method) {
+                // The value counts when the card pays.
+                (MovementKind::GiftCardSale, _) => continue,
                 (MovementKind::ManualRefund, _) => (Figure::RefundedManually, -1),
                 (MovementKind::Chargeback, _) => (Figure::ChargedBack, -1),
                 (_, Method::Cash) => (Figure::Cash, 1),
@@ -85,7 +87,7 @@ impl Statement {
                 (MovementKind::Payment, _) => (Figure::Charged, 1),
                 _ => (Figure::Refunded, -1),
             };
-            self.book(figure, sign * movement.amount);
+            self.book(figure, sign * movement.amount.amount);
         }
         self.book(Figure::Owed, show.payments.values().map(|payment| payment.owed()).sum());
         for receipt in show.reservations.values().flat_map(|reservation| show.receipts_of(&reservation)) {
