@@ -193,6 +193,8 @@ impl Naive {
             seats: names.into_iter().zip(prices).map(reserved).collect(),
             total: money(total),
             due: money(total),
+            breakdown: None,
+            items_handed_out_at: None,
             created_at: now,
             updated_at: now,
             expires_at,
