@@ -18,6 +18,7 @@ use show::exchange;
 use tonic::Status;
 
 use crate::app::App;
+use crate::cinemas::remote::ReadCinema;
 use crate::gift_codes::BookCall;
 use crate::reservations::exchange::StartExchange;
 
@@ -47,6 +48,10 @@ struct Envelope<T> {
 #[tonic::async_trait]
 impl Handler for App {
     async fn handle(&self, body: Bytes) -> Result<Bytes, Status> {
+        if let Ok(read) = serde_json::from_slice::<ReadCinema>(&body) {
+            let cinema = read.run(self).await.map_err(|error| Status::unavailable(error.to_string()))?;
+            return serde_json::to_vec(&cinema).map(Bytes::from).map_err(invalid);
+        }
         let envelope: Envelope<Value> = serde_json::from_slice(&body).map_err(invalid)?;
         match envelope.name.as_str() {
             BookCall::NAME => answer::<BookCall>(self, envelope).await,

@@ -222,7 +222,7 @@ async fn serve(config: Config, needs: [Dependency; 4], stop: CancellationToken) 
     tokio::spawn(projector(&app).run(stop.clone()));
     tokio::spawn(payments::Reconciler::new(app.clone()).run(stop.clone()));
     tokio::spawn(payments::ProviderComparison::new(app.clone()).run(stop.clone()));
-    tokio::spawn(shows::Corrector::new(app.clone())?.run(stop.clone()));
+    tokio::spawn(shows::Corrector::new(app.clone()).run(stop.clone()));
     tokio::spawn(shows::reconcile_bookings(app.clone(), stop.clone()));
     tokio::spawn(audit::run(app.clone(), stop.clone()));
     if app.config.notices {

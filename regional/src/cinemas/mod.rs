@@ -2,6 +2,7 @@
 //! region; requests for a cinema of another region get a 421 that names that region.
 
 pub mod model;
+pub(crate) mod remote;
 pub(crate) mod store;
 
 #[cfg(test)]

@@ -126,7 +126,7 @@ async fn coming_shows_follow_the_card_except_for_prices_set_by_hand() {
         })
     };
     let (following, by_hand) = (create(true).await, create(false).await);
-    let corrector = Corrector::new(test.app.clone()).unwrap();
+    let corrector = Corrector::new(test.app.clone());
     let reaches = async |show: ShowId, amount: i64| {
         wait_until("the card's prices and terms", async || {
             corrector.pass().await.unwrap();

@@ -15,8 +15,9 @@ use uuid::Uuid;
 
 use super::PriceCard;
 use crate::app::App;
+use crate::cinemas::remote::read_from_home;
+use crate::shows::taken_over;
 use crate::shows::view::screening;
-use crate::shows::{read_from_home, taken_over};
 
 const AT_ONCE: usize = 8;
 
@@ -40,7 +41,7 @@ pub struct Updater {
 }
 
 impl Updater {
-    pub async fn pass(&self, app: &App, http: &reqwest::Client) -> anyhow::Result<()> {
+    pub async fn pass(&self, app: &App) -> anyhow::Result<()> {
         let foreign: Vec<Uuid> = taken_over(app);
         let cinemas = app.pool.get().await?.query(CINEMAS, &[&foreign]).await?;
         let before = self.current.lock().expect("no code panics while holding it").clone();
@@ -50,7 +51,7 @@ impl Updater {
             let card: Option<PriceCard> = if cinema.is_home(app.region()) {
                 super::get(&app.pool.get().await?, cinema).await?
             } else {
-                read_from_home(app, http, cinema, "/price-card").await
+                read_from_home(app, cinema).await.and_then(|cinema| cinema.card)
             };
             let Some(card) = card.filter(|card| card.version > 0) else { continue };
             let state: (i64, i64) = (card.version, row.try_get("digest")?);

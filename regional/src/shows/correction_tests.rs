@@ -81,7 +81,7 @@ impl House {
 
     /// Corrects all shows, and waits until the read models follow.
     async fn correct(&self) {
-        let corrector = Corrector::new(self.test.app.clone()).unwrap();
+        let corrector = Corrector::new(self.test.app.clone());
         for _ in 0..2 {
             corrector.pass().await.unwrap();
             wait_until("the read models", async || !self.test.app.projection_queue.is_behind()).await;

@@ -15,8 +15,7 @@ use common::{CinemaId, HallId, Problem, ShowId};
 use engine::leaders::LeaderError;
 use futures::StreamExt;
 use jiff::Timestamp;
-use serde::de::DeserializeOwned;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 use show::{Command, CommandRequest, CorrectableFacts};
 use tokio_postgres::Row;
 use tokio_util::sync::CancellationToken;
@@ -25,6 +24,7 @@ use uuid::Uuid;
 
 use super::view::TURNAROUND;
 use crate::app::{App, db_failed};
+use crate::cinemas::remote::read_from_home;
 use crate::price_cards;
 
 /// How often all coming shows are compared. A change of a cinema in this process is noticed immediately.
@@ -32,8 +32,6 @@ const PERIOD: Duration = Duration::from_secs(15);
 /// The number of shows that one pass corrects.
 const MOST: i64 = 2_000;
 const AT_ONCE: usize = 8;
-/// Timeout of requests for the data of another region's cinema.
-const PATIENCE: Duration = Duration::from_secs(2);
 
 /// Coming shows whose data differs from that of their film, or of their cinema if this is its home region. Only the home
 /// region has the cinema's row.
@@ -66,21 +64,12 @@ UPDATE hall_bookings b SET during = tstzrange(f.starts_at, f.until)
 
 pub struct Corrector {
     app: App,
-    client: reqwest::Client,
     cards: price_cards::Updater,
 }
 
-/// What a show needs of another region's cinema.
-#[derive(Deserialize)]
-struct ForeignCinema {
-    name: String,
-    time_zone: String,
-}
-
 impl Corrector {
-    pub fn new(app: App) -> anyhow::Result<Self> {
-        let client = reqwest::Client::builder().timeout(PATIENCE).connect_timeout(PATIENCE).build()?;
-        Ok(Self { app, client, cards: price_cards::Updater::default() })
+    pub fn new(app: App) -> Self {
+        Self { app, cards: price_cards::Updater::default() }
     }
 
     /// Runs until `stop` is cancelled. One process of a region does the work.
@@ -115,7 +104,7 @@ impl Corrector {
         let client = self.app.pool.get().await?;
         client.execute(FIT_BOOKINGS, &[&TURNAROUND.as_secs_f64()]).await?;
         drop(client);
-        self.cards.pass(&self.app, &self.client).await
+        self.cards.pass(&self.app).await
     }
 
     async fn correct(&self, show: ShowId, facts: CorrectableFacts) {
@@ -142,8 +131,7 @@ impl Corrector {
         }
         let mut outdated = Vec::new();
         for (id, shows) in by_cinema {
-            let cinema: Option<ForeignCinema> = read_from_home(&self.app, &self.client, id, "").await;
-            let Some(cinema) = cinema else { continue };
+            let Some(cinema) = read_from_home(&self.app, id).await else { continue };
             for row in shows {
                 let present: (&str, &str) = (row.try_get("cinema_name")?, row.try_get("time_zone")?);
                 if present != (cinema.name.as_str(), cinema.time_zone.as_str()) {
@@ -164,26 +152,6 @@ impl Corrector {
 pub(crate) fn taken_over(app: &App) -> Vec<Uuid> {
     let owned = app.view.owned_by(app.region()).into_iter();
     owned.filter(|(show, _)| !show.is_home(app.region())).map(|(show, _)| show.0).collect()
-}
-
-/// Reads a cinema, or the resource `below` it, from its home region by the public API. `None` if that region cannot be
-/// reached.
-pub(crate) async fn read_from_home<T: DeserializeOwned>(
-    app: &App,
-    client: &reqwest::Client,
-    id: CinemaId,
-    below: &str,
-) -> Option<T> {
-    let session = app.view.sessions().into_iter().find(|session| id.is_home(&session.region))?;
-    let url = format!("{}/v1/cinemas/{id}{below}", session.http_url.trim_end_matches('/'));
-    let read = async { client.get(url).send().await?.error_for_status()?.json().await };
-    match read.await {
-        Ok(found) => Some(found),
-        Err(error) => {
-            tracing::warn!(%error, cinema = %id, "cannot read a cinema of another region");
-            None
-        }
-    }
 }
 
 fn facts(row: &Row) -> Result<CorrectableFacts, tokio_postgres::Error> {

@@ -15,7 +15,7 @@ pub mod view;
 
 pub use booking::reconcile_bookings;
 pub use corrections::Corrector;
-pub(crate) use corrections::{read_from_home, taken_over};
+pub(crate) use corrections::taken_over;
 pub(crate) use create::{NewPrice, check_prices};
 pub use http::{PERMISSIONS, rendered_maps, routes};
 pub(crate) use manage::reason;

@@ -200,7 +200,8 @@ impl Provider for Stripe {
     fn has_signed(&self, headers: &HeaderMap, body: &[u8], now_secs: i64) -> bool {
         let header =
             headers.get("stripe-signature").and_then(|value| value.to_str().ok()).unwrap_or_default();
-        let mut secrets = self.config.accounts.values().flat_map(|account| account.webhook_secret.reveal_all());
+        let mut secrets =
+            self.config.accounts.values().flat_map(|account| account.webhook_secret.reveal_all());
         secrets.any(|secret| signature::verify(&secret, header, body, now_secs))
     }
 
