@@ -161,6 +161,8 @@ pub async fn send_command(
         && let Some(again) = again
         && saga::give_up(app, &handle, payment).await
     {
+        // The first check passed because a refused command moves no cash.
+        crate::shifts::check_command(app, show, &again).await?;
         (handle, answer) = app.engine.leaders.execute(show, again).await?;
     }
     match answer {

@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use crate::payments::stripe::Stripe;
 use crate::reports::route_tests::Books;
 use crate::testing::box_office::{BoxOffice, Caller};
+use crate::testing::provider::WAITING;
 use crate::testing::{Answer, TestRegion};
 
 async fn set_cash(books: &Books, cash: &str) {
@@ -76,6 +77,16 @@ async fn a_shift_counts_the_cash_of_its_cashier_and_never_changes() {
     set_cash(&books, "off").await;
     assert_eq!(sell(&bob, "B2").await.code(), "cash-not-accepted");
     assert_eq!(open(&books, &ann, 0).await.code(), "cash-not-accepted");
+
+    // The same applies to cash that replaces a pending payment.
+    let customer = books.office.sign_in("customer");
+    let held = customer.reserve("1", &["B3"]).await;
+    assert_eq!(customer.pay("2", held.id(), WAITING).await.body["status"], "pending");
+    let payments = format!("/v1/reservations/{}/payments", held.id());
+    assert_eq!(
+        bob.send("POST", &payments, "4", json!({ "method": "cash" })).await.code(),
+        "cash-not-accepted"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
