@@ -237,12 +237,18 @@ impl Book {
         if self.digests.contains_key(&issue.digest) || self.codes.contains_key(&issue.id) {
             return None;
         }
-        match self.issues.get(&issue.key.id) {
-            Some((key, id)) if now < self.codes.get(id)?.issued_at + KEY_KEPT => {
-                (*key == issue.key).then_some(BookEvent::CodeAdded { id: *id, digest: issue.digest })
+        match self.earlier_issue(issue.key, now) {
+            Some((key, code)) => {
+                (key == issue.key).then_some(BookEvent::CodeAdded { id: code.id, digest: issue.digest })
             }
-            _ => Some(BookEvent::Issued(issue)),
+            None => Some(BookEvent::Issued(issue)),
         }
+    }
+
+    /// The first use of this idempotency key, and what it issued.
+    pub fn earlier_issue(&self, key: Key, now: Timestamp) -> Option<(Key, &GiftCode)> {
+        let (first, id) = self.issues.get(&key.id)?;
+        self.codes.get(id).filter(|code| now < code.issued_at + KEY_KEPT).map(|code| (*first, code))
     }
 
     pub(super) fn apply(&mut self, event: &BookEvent, group: &CommandRecord) -> Result<(), String> {

@@ -7,7 +7,7 @@ use engine::leaders::{CommandResult, LeaderError, ShowHandle};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use show::book::{Book, BookCommand, BookEvent, CodeDigest, Debit, GiftCode, VoucherUse};
-use show::{Command, CommandRecord, CommandRequest, Event, Refusal};
+use show::{Command, CommandRecord, CommandRequest, Event, Key, Refusal};
 
 use crate::app::App;
 use crate::forward::{self, Call};
@@ -25,6 +25,7 @@ pub enum BookCall {
     },
     FindCode(CodeDigest),
     FindDebit(PaymentId),
+    FindIssue(Key),
     /// The newest first.
     List {
         before: Option<GiftCodeId>,
@@ -68,7 +69,7 @@ impl Call for BookCall {
                 }
                 handle
             }
-            Self::FindCode(_) | Self::FindDebit(_) | Self::List { .. } => {
+            Self::FindCode(_) | Self::FindDebit(_) | Self::FindIssue(_) | Self::List { .. } => {
                 let handle = leaders.get(journal).await?;
                 handle.prove_current().await?;
                 handle
@@ -85,6 +86,9 @@ impl BookCall {
             Self::Open(_) => {}
             Self::FindCode(digest) => reply.codes.extend(book.find(digest)),
             Self::FindDebit(payment) => reply.debit = book.debits.get(&payment).copied(),
+            Self::FindIssue(key) => {
+                reply.codes.extend(book.earlier_issue(key, Timestamp::now()).map(|(_, code)| *code));
+            }
             Self::List { before, limit } => {
                 let older = book.codes.range((Unbounded, before.map_or(Unbounded, Excluded)));
                 reply.codes.extend(older.rev().take(limit).map(|(_, code)| *code));

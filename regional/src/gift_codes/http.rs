@@ -87,9 +87,6 @@ async fn issue_card(
     let Some(amount) = amount.minor(currency).filter(|amount| (1..=highest).contains(amount)) else {
         return Err(Problem::invalid("amount", format!("must be 1 to {highest} minor units of {currency}")));
     };
-    if paid_with == PaidWith::Cash {
-        check_cash(&app, cinema, authorized.user(), CashFlow::In).await?;
-    }
     issue(&app, &authorized, origin, &key, cinema, currency, Worth::GiftCard { amount, paid_with }).await
 }
 
@@ -177,6 +174,12 @@ async fn issue(
     let (id, code) = (GiftCodeId::new(book, Timestamp::now(), rand::random()), Code::generate());
     let from = origin.address.map(|address| address.to_string());
     let key = CallerContext::new(authorized, origin, true).key(key, "issue", &worth)?;
+    // A repeated sale moves no cash, so it also succeeds after the shift.
+    if matches!(worth, Worth::GiftCard { paid_with: PaidWith::Cash, .. })
+        && calls::codes(app, book, &BookCall::FindIssue(key)).await?.is_empty()
+    {
+        check_cash(app, cinema, authorized.user(), CashFlow::In).await?;
+    }
     let command = BookCommand::Issue(Issue { id, digest: code.digest(book), key, currency, worth });
     let call = BookCall::Execute { command, by: authorized.user(), from };
     let issued = forward::call(app, book, &call).await?.codes.pop().ok_or(Refusal::KeyReused)?;
