@@ -29,7 +29,10 @@ pub fn quote(
         // Partial payments remain as long as there are seats to pay for.
         return Ok(Quote { refund: if lines.len() == reservation.seats.len() { paid } else { 0 }, fee: 0 });
     }
-    if show.claimed_payments(reservation).all(|payment| payment.status == PaymentStatus::Refunded) {
+    // A seat with a voucher still has a value, because its cancellation returns the use.
+    if lines.iter().all(|line| line.discount == 0)
+        && show.claimed_payments(reservation).all(|payment| payment.status == PaymentStatus::Refunded)
+    {
         return Ok(Quote { refund: 0, fee: 0 });
     }
     let price = value(show, reservation, lines, false).min(paid);

@@ -234,6 +234,21 @@ fn a_use_stays_with_its_seat() {
 }
 
 #[test]
+fn the_refund_window_applies_to_a_free_seat_after_all_money_was_refunded() {
+    let (voucher, mut show) = (TestBook::new().voucher, Stage::new());
+    let reservation = show.reserve(UserId::new(), &["A3", "B1"]).unwrap();
+    let (id, discount) = (RedemptionId::new(show.show.id(), show.now, 1), Discount { value: 100, ..HALF });
+    show.execute(Command::Voucher(VoucherCommand::Request { id, reservation, voucher, discount }));
+    show.execute(Command::Voucher(VoucherCommand::Apply(id)));
+    let payment = show.start_payment(reservation, Method::Card).unwrap();
+    show.settle(payment, Outcome::Completed);
+    show.cancel(reservation, Some(&["A3"]), false).unwrap();
+    assert_eq!(show.show.payments[&payment].status, PaymentStatus::Refunded);
+    show.pass(48 * 3_600);
+    assert_eq!(show.cancel(reservation, None, false), Err(Refusal::RefundWindowClosed));
+}
+
+#[test]
 fn a_late_payment_does_not_restore_a_discount_whose_use_was_returned() {
     let (mut book, mut show) = (TestBook::new(), Stage::new());
     let held = show.reserve(UserId::new(), &["A3"]).unwrap();
