@@ -16,7 +16,7 @@ use crate::testing::box_office::{BoxOffice, named};
 pub struct Books {
     pub office: BoxOffice,
     pub cinema: CinemaId,
-    today: Date,
+    pub today: Date,
     _projector: DropGuard,
 }
 
@@ -39,7 +39,7 @@ impl Books {
         books
     }
 
-    async fn projected(&self) {
+    pub async fn projected(&self) {
         let (app, show) = (&self.office.region.app, self.office.show);
         let seq = i64::try_from(app.engine.leaders.get(show).await.unwrap().read(|show| show.seq)).unwrap();
         wait_until("the read models", || async move {

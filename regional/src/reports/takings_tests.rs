@@ -1,12 +1,10 @@
 //! The report of takings, in one region with a real Postgres.
 
 use common::MovieId;
-use jiff::Timestamp;
 use serde_json::{Value, json};
-use tokio_util::sync::CancellationToken;
 
 use crate::reports::output::{Format, to_csv};
-use crate::testing::box_office::BoxOffice;
+use crate::reports::route_tests::Books;
 
 /// The amounts and tickets of an item.
 fn numbers(item: &Value) -> [i64; 6] {
@@ -17,15 +15,9 @@ fn numbers(item: &Value) -> [i64; 6] {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn takings_count_for_the_day_on_which_money_moved() {
-    let office = BoxOffice::open().await;
+    let books = Books::open(Value::Null).await;
+    let (office, cinema, today) = (&books.office, books.cinema, books.today);
     let app = &office.region.app;
-    let stop = CancellationToken::new();
-    office.region.project(&stop);
-    let cinema = app.engine.leaders.get(office.show).await.unwrap().read(|show| show.plan.facts.cinema);
-    let db = app.db().await.unwrap();
-    let insert = "INSERT INTO cinemas (id, name, name_key, address, search_key, latitude, longitude, time_zone, currency)
-                  VALUES ($1, 'Lichtburg', '', '', '', 0, 0, 'Europe/Berlin', 'EUR')";
-    db.execute(insert, &[&cinema.0]).await.unwrap();
 
     let (employee, manager) = (office.sign_in("employee"), office.sign_in("manager"));
     let held = office.sign_in("customer").reserve("1", &["A1", "A2"]).await;
@@ -34,7 +26,7 @@ async fn takings_count_for_the_day_on_which_money_moved() {
     let card = employee.buy(&["B1", "B2", "B3"]).await;
     employee.send("POST", &format!("{card}/cancel"), "3", json!({ "seats": ["B1"] })).await;
 
-    let today = crate::shows::view::business_date(Timestamp::now(), "Europe/Berlin");
+    books.projected().await;
     let report = |query: &str| format!("/v1/cinemas/{cinema}/takings?{query}");
     let of_today = report(&format!("from={today}&to={today}"));
     let takings = manager.get(&of_today).await;
@@ -47,11 +39,13 @@ async fn takings_count_for_the_day_on_which_money_moved() {
     let earlier =
         "UPDATE payments SET settled_at = (timestamp '2026-03-30 05:59' AT TIME ZONE 'Europe/Berlin')
                    WHERE method = 'cash'";
+    let db = app.db().await.unwrap();
     db.execute(earlier, &[]).await.unwrap();
+    assert_eq!(numbers(&manager.get(&of_today).await.body["items"][0]), [0, 3000, 0, 1000, 2000, 2]);
+    db.execute("UPDATE cinemas SET time_zone = 'Europe/Berlin'", &[]).await.unwrap();
     let night = manager.get(&report("from=2026-03-29&to=2026-03-30")).await.body;
     assert_eq!(night["items"][0]["business_date"], "2026-03-29");
     assert_eq!(numbers(&night["items"][0]), [2000, 0, 0, 0, 2000, 2]);
-    assert_eq!(numbers(&manager.get(&of_today).await.body["items"][0]), [0, 3000, 0, 1000, 2000, 2]);
 
     assert_eq!(employee.get(&of_today).await.code(), "forbidden");
     let unknown =
@@ -66,7 +60,6 @@ async fn takings_count_for_the_day_on_which_money_moved() {
         assert_eq!(manager.get(&report(query)).await.fields(), [field], "{query}");
     }
     assert_eq!(manager.get(&report("from=2026-01-01&to=2026-04-02")).await.status, 200, "92 days");
-    stop.cancel();
 }
 
 #[test]
