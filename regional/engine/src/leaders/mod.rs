@@ -220,7 +220,7 @@ impl ShowLeaders {
     /// Leads a show that no request needs. It leaves memory soon after the other regions have caught up.
     async fn lead_for_catch_up(&self, show: ShowId) -> Result<(), LeaderError> {
         let unsettled = self.0.deps.view.show(show).filter(|record| !record.prior.is_empty());
-        let led = self.led(show, None).await;
+        let led = self.led_or_proven_empty(show).await;
         // Such a show gets no leader and no further entry. Its change of replicas would stay open for ever, and keep
         // regions from joining and leaving.
         if matches!(led, Err(LeaderError::Archived | LeaderError::NoShow))
@@ -236,6 +236,15 @@ impl ShowLeaders {
             return Err(LeaderError::Unavailable("a later epoch has begun".into()));
         }
         Ok(())
+    }
+
+    /// As `led`, but `NoShow` is the result of an attempt that began after this call. One that was already running may
+    /// belong to an earlier epoch, whose promises do not keep that epoch's other processes from creating the show.
+    async fn led_or_proven_empty(&self, show: ShowId) -> Result<ShowHandle, LeaderError> {
+        match self.led(show, None).await {
+            Err(LeaderError::NoShow) => self.led(show, None).await,
+            led => led,
+        }
     }
 
     /// The seat map of a show, if this process leads the show.

@@ -8,6 +8,7 @@ mod load;
 mod platform;
 mod reading;
 mod regions;
+mod settling;
 mod two;
 mod upgrade;
 
