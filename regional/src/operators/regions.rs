@@ -27,7 +27,7 @@ const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);
 #[serde(deny_unknown_fields)]
 #[schema(examples(json!({
     "display_name": "South America", "gateway_url": "https://sa.marquee.example",
-    "regional_url": "https://regional.sa.marquee.example:8080", "latitude": 4.7, "longitude": -74.1
+    "regional_url": "http://regional.sa.marquee.example:8080", "latitude": 4.7, "longitude": -74.1
 })))]
 pub struct NewRegion {
     #[schema(min_length = 1, max_length = 100)]
@@ -55,6 +55,10 @@ impl NewRegion {
             if host_and_port(url).is_none() {
                 return Err(Problem::invalid(field, "must be a URL such as https://host:port"));
             }
+        }
+        // Gateways could not route to any other URL.
+        if !regional_url.starts_with("http://") {
+            return Err(Problem::invalid("regional_url", "must start with http://, also with TLS"));
         }
         match (latitude, longitude) {
             (None, None) => {}
@@ -199,6 +203,15 @@ pub async fn remove(
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_regional_url_that_gateways_reject_is_invalid() {
+        for (url, is_valid) in [("http://sa.example", true), ("https://sa.example", false)] {
+            let body = json!({"display_name": "South", "gateway_url": url, "regional_url": url});
+            let region: NewRegion = serde_json::from_value(body).unwrap();
+            assert_eq!(region.checked("sa".parse().unwrap()).is_ok(), is_valid, "{url}");
+        }
+    }
 
     #[test]
     fn only_origins_are_addresses() {
