@@ -73,9 +73,10 @@ struct ShowSearch {
     cursor: Option<String>,
 }
 
-/// Sorted by the cinema's distance, then by start. Without a point all distances are 0.
+/// Sorted by the cinema's distance, then by start. Without a point all distances are 0. The defaults complete the rows
+/// that the previous release writes during an upgrade.
 const LIST: &str = "
-SELECT s.view || jsonb_build_object('availability', jsonb_build_object(
+SELECT jsonb_build_object('format', '2d', 'prices_from_card', false) || s.view || jsonb_build_object('availability', jsonb_build_object(
            'total', p.free + p.held + p.sold + p.blocked,
            'free', p.free, 'held', p.held, 'sold', p.sold, 'blocked', p.blocked)) AS view,
        s.starts_at, s.id, d.distance

@@ -19,7 +19,9 @@ interface Props {
   onPaid: () => Promise<void>;
 }
 
-export function Pay({ reservation: { id, due }, isTest, hasFailed, onPaid }: Props) {
+export function Pay({ reservation, isTest, hasFailed, onPaid }: Props) {
+  // During an upgrade, regions with the previous release send no `due`.
+  const { id, total, due = total } = reservation;
   const [token, setToken] = useState<TestCard>('tok_ok');
   const { busy, problem, run } = useSubmit(async () => {
     const means = isTest ? ({ method: 'card', token } as const) : ({ method: 'online', token: 'hosted_page' } as const);

@@ -22,7 +22,9 @@ interface Props {
   onPaid: (reservation: Reservation, change: number) => void;
 }
 
-export function Payment({ reservation: { id, due }, onBack, onPaid }: Props) {
+export function Payment({ reservation, onBack, onPaid }: Props) {
+  // During an upgrade, regions with the previous release send no `due`.
+  const { id, total, due = total } = reservation;
   const { currency } = due;
   const [method, setMethod] = useState<'cash' | 'card'>('cash');
   const [token, setToken] = useState<TestCard>('tok_ok');
