@@ -112,6 +112,7 @@ impl Show {
             refunds: Slab::of(show),
             strays: BTreeSet::new(),
             redemptions: BTreeMap::new(),
+            applied_redemptions: BTreeMap::new(),
             book: None,
             blocks: BTreeMap::new(),
             more_categories: Vec::new(),

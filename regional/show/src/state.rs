@@ -306,6 +306,8 @@ pub struct Show {
     /// Payments that appear in the journal only because their money was refunded.
     pub strays: BTreeSet<PaymentId>,
     pub redemptions: BTreeMap<RedemptionId, Redemption>,
+    /// The applied redemptions of each reservation. Customers can create any number of others.
+    pub(super) applied_redemptions: BTreeMap<ReservationId, Vec<RedemptionId>>,
     /// Present if the journal is a book of gift cards and vouchers, and not a show.
     pub book: Option<Box<Book>>,
     /// Blocked seats, each with the reason.

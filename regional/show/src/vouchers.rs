@@ -174,6 +174,7 @@ impl Show {
                 let held = self.reservations.get_mut(&reservation).ok_or("an unknown reservation")?;
                 let line = held.seats.iter_mut().find(|line| line.seat == seat).ok_or("an unknown seat")?;
                 (line.amount, line.discount) = (line.amount.saturating_sub(amount), amount);
+                self.applied_redemptions.entry(reservation).or_default().push(id);
                 (id, RedemptionStatus::Applied { seat })
             }
             VoucherEvent::Dropped { id } => (id, RedemptionStatus::Returning),
@@ -187,16 +188,20 @@ impl Show {
     /// After any event about a reservation: ends the redemptions whose discounted seats it no longer has.
     pub(super) fn update_redemptions(&mut self, slot: Slot, event: &Event, at: Timestamp) {
         let held = self.reservations.at(slot);
-        for redemption in self.redemptions.values_mut().filter(|r| r.reservation == held.id) {
-            let RedemptionStatus::Applied { mut seat } = redemption.status else { continue };
+        let Some(applied) = self.applied_redemptions.get_mut(&held.id) else { return };
+        applied.retain(|id| {
+            let Some(redemption) = self.redemptions.get_mut(id) else { return false };
+            let RedemptionStatus::Applied { mut seat } = redemption.status else { return false };
             if let Event::SeatsMoved { moves, .. } = event {
                 seat = moves.iter().find(|moved| moved.from == seat).map_or(seat, |moved| moved.to);
             }
-            if held.seats.iter().any(|line| line.seat == seat && line.discount > 0) {
+            let still_applies = held.seats.iter().any(|line| line.seat == seat && line.discount > 0);
+            if still_applies {
                 redemption.status = RedemptionStatus::Applied { seat };
             } else {
                 (redemption.status, redemption.changed_at) = (RedemptionStatus::Returning, at);
             }
-        }
+            still_applies
+        });
     }
 }

@@ -1,6 +1,7 @@
 //! The API that issues, lists, blocks and looks up gift cards and vouchers.
 
-use axum::extract::{Request, State};
+use axum::RequestExt;
+use axum::extract::{RawPathParams, Request, State};
 use axum::response::{IntoResponse, Response};
 use common::authz::{Authorized, Permission};
 use common::http::{Json, Page, Paging, Path, Query, RequiredIdempotencyKey};
@@ -47,8 +48,10 @@ pub fn routes() -> OpenApiRouter<App> {
 }
 
 /// A layer for the routes of shows: a book has the id of a show, but is none.
-pub async fn hide_books(request: Request) -> Result<Request, Problem> {
-    let id = request.uri().path().split('/').nth(3).and_then(common::show_in);
+pub async fn hide_books(mut request: Request) -> Result<Request, Problem> {
+    // Decoded, as the handlers read them. They also reject what cannot be decoded.
+    let Ok(parameters) = request.extract_parts::<RawPathParams>().await else { return Ok(request) };
+    let id = parameters.iter().find_map(|(_, value)| common::show_in(value));
     if id.is_some_and(|id| id.is_book()) { Err(Problem::not_found("show")) } else { Ok(request) }
 }
 

@@ -94,6 +94,8 @@ async fn a_repeated_issue_creates_no_second_card_and_the_book_is_no_show() {
     assert_eq!(listed.column("id"), [first.id()]);
     assert!(listed.column("code").is_empty());
     assert_eq!(office.region.get(&format!("/v1/shows/{}", cinema.book())).await.status, 404);
+    let encoded = cinema.book().to_string().replace('_', "%5F");
+    assert_eq!(office.region.get(&format!("/v1/shows/{encoded}")).await.status, 404);
     assert!(!engine::journal::years::has_strays(&office.region.app.pool).await.unwrap());
 }
 
