@@ -1,6 +1,7 @@
 //! A small client of the public API, such as an integrator would write. It retries after rate limits, temporary
 //! failures and lost connections, and returns the problem's code when a request finally fails.
 
+use std::path::PathBuf;
 use std::time::Duration;
 
 use common::RegionName;
@@ -14,6 +15,7 @@ const MAX_ATTEMPTS: u32 = 8;
 /// Longest pause between two attempts, even if the server's `Retry-After` is longer.
 const MAX_PAUSE: Duration = Duration::from_secs(10);
 const TIMEOUT: Duration = Duration::from_secs(30);
+const USER_AGENT: &str = concat!("marquee/", env!("CARGO_PKG_VERSION"));
 
 /// Why a request failed.
 #[derive(Debug, thiserror::Error)]
@@ -55,7 +57,7 @@ impl Api {
             .timeout(TIMEOUT)
             .connect_timeout(Duration::from_secs(3))
             .no_proxy()
-            .user_agent(concat!("marquee/", env!("CARGO_PKG_VERSION")))
+            .user_agent(USER_AGENT)
             .build()?;
         Ok(Self {
             http,
@@ -179,6 +181,9 @@ impl Api {
                 .await
                 .map_err(|error| format!("{error:#}"));
         }
+        if self.url.starts_with("https://") {
+            return Box::pin(send_with_tls(request)).await.map_err(|error| format!("{error:#}"));
+        }
         match request.send().await {
             Ok(response) => Ok(response),
             Err(error) if error.is_timeout() => Err("the request timed out".to_owned()),
@@ -219,6 +224,13 @@ impl Api {
             attempt += 1;
         }
     }
+}
+
+async fn send_with_tls(request: reqwest::RequestBuilder) -> anyhow::Result<reqwest::Response> {
+    let request = request.header("user-agent", USER_AGENT).build()?;
+    let timeout = request.timeout().copied().unwrap_or(TIMEOUT);
+    let ca_file = std::env::var_os("SSL_CERT_FILE").filter(|file| !file.is_empty()).map(PathBuf::from);
+    tokio::time::timeout(timeout, crate::https::send(request, ca_file.as_deref())).await?
 }
 
 async fn send_with_certificate(

@@ -5,6 +5,7 @@
 //! client could.
 
 pub mod api;
+mod https;
 pub mod import;
 pub mod launcher;
 pub mod provider;
