@@ -132,6 +132,15 @@ impl TestRegion {
 
     /// Like [`Self::start`], with this payment provider.
     pub async fn start_with(global: Option<&FakeGlobal>, provider: Box<dyn Provider>) -> Self {
+        Box::pin(Self::start_with_secret(global, provider, Secret::new(WEBHOOK_SECRET))).await
+    }
+
+    /// Like [`Self::start_with`], with this `payments.webhook_secret`.
+    pub async fn start_with_secret(
+        global: Option<&FakeGlobal>,
+        provider: Box<dyn Provider>,
+        webhook_secret: Secret,
+    ) -> Self {
         let database = Database::start().await;
         let key = SigningKey::generate();
         let authority = Authority::new("marquee");
@@ -145,7 +154,7 @@ impl TestRegion {
         let rules: Vec<Rule> = RULES.iter().map(rule).collect();
         authority.set_policy(Policy::new(1, &rules, &[]).await.unwrap());
         let url = global.map_or("http://127.0.0.1:1".to_owned(), |g| g.url.clone());
-        let payments = Payments { webhook_secret: Secret::new(WEBHOOK_SECRET), ..Payments::default() };
+        let payments = Payments { webhook_secret, ..Payments::default() };
         let regions = vec![region("eu"), region("us")];
         let config = Config { region: region("eu"), regions, payments, ..Config::default() };
         let months = MonthKeys::default();

@@ -1,6 +1,7 @@
 //! What a real payment provider does besides charging and refunding: it waits for customers who left, needs days for a
 //! refund, rejects refunds, forgets idempotency keys, and sends webhooks about payments that are not ours.
 
+use common::config::Secret;
 use common::webhook_signature::SigningSecret;
 use common::{Money, PaymentId, RefundId, ShowId};
 use engine::testing::{owned_by, region, wait_until};
@@ -13,7 +14,7 @@ use tokio_util::sync::CancellationToken;
 use super::{ProviderComparison, Reconciler, saga};
 use crate::testing::box_office::{BoxOffice, Caller};
 use crate::testing::provider::WAITING;
-use crate::testing::{Answer, WEBHOOK_SECRET};
+use crate::testing::{Answer, NoProvider, TestRegion, WEBHOOK_SECRET};
 
 async fn payments(customer: &Caller<'_>, reservation: &str) -> Value {
     customer.get(&format!("/v1/reservations/{reservation}/payments")).await.body["items"].clone()
@@ -196,12 +197,37 @@ async fn a_refund_that_the_bank_returns_later_is_owed() {
 }
 
 async fn webhook(office: &BoxOffice, signature_of: &Value, body: &Value) -> Answer {
+    signed_webhook(&office.region, WEBHOOK_SECRET, signature_of, body).await
+}
+
+async fn signed_webhook(to: &TestRegion, secret: &str, signature_of: &Value, body: &Value) -> Answer {
     let now = Timestamp::now().as_second();
-    let secret = SigningSecret::parse(WEBHOOK_SECRET).unwrap();
+    let secret = SigningSecret::parse(secret).unwrap();
     let signature = secret.sign("msg_1", now, signature_of.to_string().as_bytes());
     let (now, path) = (now.to_string(), "/v1/webhooks/payments/test");
     let headers = [("webhook-id", "msg_1"), ("webhook-timestamp", &*now), ("webhook-signature", &*signature)];
-    office.region.send("POST", path, &headers, Some(body.clone())).await
+    to.send("POST", path, &headers, Some(body.clone())).await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn webhooks_are_accepted_with_the_secrets_that_the_file_holds_now() {
+    let (old, new) = (WEBHOOK_SECRET, "whsec_bmV3bmV3bmV3bmV3bmV3bmV3bmV3bmV3");
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(file.path(), old).unwrap();
+    let setting = Secret::from_setting(&format!("file:{}", file.path().display())).unwrap();
+    let eu = TestRegion::start_with_secret(None, Box::new(NoProvider), setting).await;
+    let event = json!({ "type": "account.updated" });
+    for valid in [vec![old], vec![new, old], vec![new]] {
+        std::fs::write(file.path(), valid.join("\n")).unwrap();
+        for secret in [old, new] {
+            let answer = signed_webhook(&eu, secret, &event, &event).await;
+            if valid.contains(&secret) {
+                assert_eq!(answer.status, 204, "{secret} of {valid:?}: {}", answer.body);
+            } else {
+                assert_eq!((answer.status.as_u16(), answer.code()), (400, "webhook-signature-invalid"));
+            }
+        }
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]
