@@ -57,3 +57,6 @@ CREATE INDEX shifts_by_closing ON shifts (cinema_id, closed_at);
 
 -- A cache of the content of the payment provider's payouts. It can be emptied.
 CREATE TABLE payouts (account text, id text, transactions jsonb NOT NULL, PRIMARY KEY (account, id));
+
+-- The `traceparent` of the command that caused the notice.
+ALTER TABLE notice_outbox ADD COLUMN trace text;

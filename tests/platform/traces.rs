@@ -1,4 +1,4 @@
-//! A collector receives a purchase through the gateway of another region as one tree of spans.
+//! A collector receives a purchase through the gateway of another region as one tree of spans, with a mail and a refund.
 
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -6,7 +6,7 @@ use std::time::Duration;
 use axum::Json;
 use serde_json::{Value, json};
 
-use crate::client::{list, text};
+use crate::client::{Response, list, text};
 use crate::fixtures::{self, adults};
 use crate::world::{World, wait_until};
 
@@ -52,27 +52,41 @@ pub async fn walk(world: Arc<World>) {
     let traceparent = format!("00-{TRACE}-{CLIENT_SPAN}-01");
     let reserve = customer.post_once(&format!("/v1/shows/{}/reservations", show.id), adults(&["A1"]));
     let reserved = reserve.header("traceparent", &traceparent).await;
-    let path = format!("/v1/reservations/{}/payments", text(&reserved.ok(201), "id"));
-    let pay = customer.post_once(&path, json!({"method": "card", "token": "tok_ok"}));
+    let reservation = format!("/v1/reservations/{}", text(&reserved.ok(201), "id"));
+    let pay =
+        customer.post_once(&format!("{reservation}/payments"), json!({"method": "card", "token": "tok_ok"}));
     let paid = pay.header("traceparent", &traceparent).await;
     assert!(paid.status.is_success(), "{paid}");
+    wait_until("the payment to complete", Duration::from_secs(60), || async {
+        let now = customer.get(&reservation).header("cache-control", "no-cache").await;
+        (now.json()["status"] == "paid").then_some(())
+    })
+    .await;
+    // The first confirmation has no trace if a webhook completes the payment before the request does.
+    let admin = world.staff("admin", None).await.at(customer.base());
+    let confirm = admin.post_once(&format!("{reservation}/confirmation"), json!({}));
+    let confirmed = confirm.header("traceparent", &traceparent).await;
+    confirmed.ok(200);
+    // A notice names the tickets that are valid when it is derived, so the cancellation must wait.
+    wait_for_spans(&confirmed, &["POST /v1/reservations/{id}/confirmation", "notice"]).await;
+    let cancel = customer.post_once(&format!("{reservation}/cancel"), json!({}));
+    let canceled = cancel.header("traceparent", &traceparent).await;
+    canceled.ok(200);
 
-    for (response, route, step) in [
-        (&reserved, "POST /v1/shows/{id}/reservations", "decision"),
-        (&reserved, "POST /v1/shows/{id}/reservations", "quorum wait"),
-        (&paid, "POST /v1/reservations/{id}/payments", "provider"),
-    ] {
-        let owner = format!("regional-{}", response.header("x-region"));
-        let chain = [
-            ("gateway-us", "POST /v1/"),
-            ("gateway-us", "attempt"),
-            (owner.as_str(), route),
-            (owner.as_str(), step),
-        ];
-        let what = format!("the spans {chain:?}");
-        wait_until(&what, Duration::from_secs(30), || {
-            std::future::ready(descends(&SPANS.lock().unwrap(), CLIENT_SPAN, &chain).then_some(()))
-        })
-        .await;
-    }
+    wait_for_spans(&reserved, &["POST /v1/shows/{id}/reservations", "decision"]).await;
+    wait_for_spans(&reserved, &["POST /v1/shows/{id}/reservations", "quorum wait"]).await;
+    wait_for_spans(&paid, &["POST /v1/reservations/{id}/payments", "provider"]).await;
+    wait_for_spans(&canceled, &["POST /v1/reservations/{id}/cancel", "refund", "provider"]).await;
+}
+
+/// Waits for a chain from the gateway to these spans of the region that responded.
+async fn wait_for_spans(response: &Response, names: &[&str]) {
+    let owner = format!("regional-{}", response.header("x-region"));
+    let mut chain = vec![("gateway-us", "POST /v1/"), ("gateway-us", "attempt")];
+    chain.extend(names.iter().map(|name| (owner.as_str(), *name)));
+    let what = format!("the spans {chain:?}");
+    wait_until(&what, Duration::from_secs(30), || {
+        std::future::ready(descends(&SPANS.lock().unwrap(), CLIENT_SPAN, &chain).then_some(()))
+    })
+    .await;
 }

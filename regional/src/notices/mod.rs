@@ -56,6 +56,8 @@ pub struct Notice {
     /// The account that placed the order, if it has no price. Anyone can place such an order for any address, so
     /// `global` limits the mails.
     pub free_order_by: Option<UserId>,
+    /// The `traceparent` that the journal stores with the event.
+    pub trace: Option<String>,
 }
 
 /// Whether the event may cause notices.
@@ -129,7 +131,7 @@ pub fn notices(show: &Show, audited: &PositionedRecord) -> Vec<Notice> {
             _ => Vec::new(),
         }
     });
-    derived.collect()
+    derived.map(|notice| Notice { trace: group.trace.clone(), ..notice }).collect()
 }
 
 const PURPOSE: &str = "marquee notice of a show's event";
@@ -205,6 +207,7 @@ fn notice(
         cinema: facts.cinema_name.clone(),
         seats,
         was_seats: Vec::new(),
+        trace: None,
         total: format!("{} {}", show.plan.money(reservation.total_minor()).decimal(), facts.currency),
     })
 }

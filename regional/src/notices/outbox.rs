@@ -9,8 +9,8 @@ use super::{MAX_AGE, Notice, Recipient};
 
 const PUT: &str = "
 INSERT INTO notice_outbox (id, at, customer, contact, kind, reservation, reference, title, starts_at, was_starts_at,
-                           cinema, seats, was_seats, free_order_by, total)
-VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15) ON CONFLICT (id) DO NOTHING";
+                           cinema, seats, was_seats, free_order_by, total, trace)
+VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16) ON CONFLICT (id) DO NOTHING";
 
 /// Writes the notices that are not too old, in the caller's transaction.
 pub async fn put(client: &impl GenericClient, notices: &[Notice]) -> Result<(), tokio_postgres::Error> {
@@ -28,7 +28,7 @@ pub async fn put(client: &impl GenericClient, notices: &[Notice]) -> Result<(), 
         };
         let reservation = notice.reservation.to_string();
         let free_order_by = notice.free_order_by.map(|account| account.0);
-        let params: [&(dyn ToSql + Sync); 15] = [
+        let params: [&(dyn ToSql + Sync); 16] = [
             &notice.id,
             &notice.at,
             &customer,
@@ -44,6 +44,7 @@ pub async fn put(client: &impl GenericClient, notices: &[Notice]) -> Result<(), 
             &notice.was_seats,
             &free_order_by,
             &notice.total,
+            &notice.trace,
         ];
         client.execute(&statement, &params).await
     });
@@ -58,7 +59,7 @@ pub(super) async fn waiting(
 ) -> Result<Vec<tokio_postgres::Row>, tokio_postgres::Error> {
     let select =
         "SELECT id, at, customer, contact, kind, reservation, reference, title, starts_at, was_starts_at, cinema, seats,
-                was_seats, free_order_by, total
+                was_seats, free_order_by, total, trace
            FROM notice_outbox ORDER BY at LIMIT $1";
     client.query(&client.prepare_cached(select).await?, &[&most]).await
 }

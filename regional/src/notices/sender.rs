@@ -5,6 +5,7 @@ use std::time::Duration;
 use common::UserId;
 use common::proto::notices::notices_client::NoticesClient;
 use common::proto::notices::{Notice, TellRequest};
+use common::telemetry::{Span, SpanKind};
 use jiff::Timestamp;
 use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
@@ -52,7 +53,15 @@ async fn drain(app: &App, stop: &CancellationToken) -> anyhow::Result<()> {
         }
         let request = TellRequest { teller: app.region().to_string(), notices };
         let mut client = NoticesClient::new(app.global_channel());
-        tokio::time::timeout(ANSWERED_WITHIN, client.tell(request)).await??;
+        let spans: Vec<Span> =
+            rows.iter().filter_map(|row| Span::child("notice", SpanKind::Client, row.get("trace"))).collect();
+        let reply = tokio::time::timeout(ANSWERED_WITHIN, client.tell(request)).await;
+        if matches!(reply, Ok(Ok(_))) {
+            drop(spans);
+        } else {
+            spans.into_iter().for_each(|span| Span::end(Some(span), None));
+        }
+        reply??;
         outbox::delete(&app.pool.get().await?, &ids).await?;
     }
     Ok(())

@@ -194,7 +194,7 @@ async fn carry_out(
     let CommandOutcome { handle, group, repeated } = send_command(app, id.show(), request).await?;
     if let Some(group) = &group {
         transfer::settle_started(app, &handle, &group.events).await;
-        saga::execute_refunds(app, &handle, &group.events, repeated).await;
+        saga::execute_refunds(app, &handle, group, repeated).await;
     }
     let payment = group.as_deref().and_then(|group| started(&handle, group));
     let payment = payment.ok_or_else(|| Problem::internal("a payment left no event"))?;
@@ -442,9 +442,8 @@ async fn refund(
         })
     });
     let id = id.ok_or_else(|| Problem::internal("a refund left no event"))?;
-    if let Err(stuck) = saga::execute_refund(&app, &handle, id, repeated).await {
-        // The refund is committed as started, and the reconciler completes it.
-        tracing::warn!(refund = %id, %stuck, "cannot complete a refund now, the reconciler will retry");
+    if let Some(group) = &group {
+        saga::execute_refunds(&app, &handle, group, repeated).await;
     }
     let view = handle.read(|show| show.refunds.get(&id).map(|refund| RefundView::of(show, refund)));
     let view = view.ok_or_else(|| Problem::internal("a refund is not in its show"))?;

@@ -1,12 +1,15 @@
 //! Completes one payment or refund: calls the provider and journals the outcome. The request that started it, the
 //! webhook and the reconciler all use the same steps, which may run in any order and be repeated.
 
+use common::telemetry::{Span, SpanKind, Trace, in_trace};
 use common::{Money, PaymentId, RefundId, ShowBound, ShowId};
 use engine::leaders::{CommandResult, LeaderError, ShowHandle};
 use jiff::Timestamp;
 use show::refund_steps::{RefundCall, RefundNext, RefundSteps, Refunded};
 use show::steps::{Call, Next, ProviderError, Steps, goes_back_by_provider};
-use show::{Command, CommandRequest, Event, Method, Outcome, Owned, Payment, RefundStatus, WithId};
+use show::{
+    Command, CommandRecord, CommandRequest, Event, Method, Outcome, Owned, Payment, RefundStatus, WithId,
+};
 
 use super::provider::Sale;
 use super::{ChargeOptions, Target, stray, transfer};
@@ -165,7 +168,10 @@ pub(crate) async fn execute(
     show: ShowId,
     command: Command,
 ) -> Result<(ShowHandle, CommandResult), LeaderError> {
-    let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
+    // The journal stores the span, so that the notices of this command continue the trace.
+    let span = Span::of_call("settlement");
+    let trace = span.as_ref().map(Span::header);
+    let request = CommandRequest { command, by: None, key: None, trace, from: None };
     app.engine.leaders.execute(show, request).await
 }
 
@@ -283,17 +289,21 @@ pub async fn execute_refund(
     end_refund(app, refund.id, failed).await
 }
 
-/// Executes the refunds that these committed events started, and returns their ids. The reconciler retries those that
+/// Executes the refunds that a committed command started, and returns their ids. The reconciler retries those that
 /// cannot be completed now.
 pub async fn execute_refunds(
     app: &App,
     handle: &ShowHandle,
-    events: &[Event],
+    group: &CommandRecord,
     is_repeated: bool,
 ) -> Vec<RefundId> {
-    let refunds: Vec<RefundId> = events.iter().filter_map(Event::started_refund).collect();
+    let refunds: Vec<RefundId> = group.events.iter().filter_map(Event::started_refund).collect();
     for refund in &refunds {
-        if let Err(stuck) = execute_refund(app, handle, *refund, is_repeated).await {
+        let span = Span::child("refund", SpanKind::Internal, group.trace.as_deref());
+        let trace = Trace::for_export(span.as_ref().map(Span::header).as_deref());
+        let work = Box::pin(execute_refund(app, handle, *refund, is_repeated));
+        if let Err(stuck) = in_trace(trace, work).await {
+            Span::end(span, None);
             tracing::warn!(%refund, %stuck, "cannot complete a refund now, the reconciler will retry");
         }
     }

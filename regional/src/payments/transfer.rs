@@ -105,7 +105,7 @@ async fn execute(
     }
     if let CommandResult::Done { group, .. } = &result {
         let (app, handle, group) = (app.clone(), handle.clone(), group.clone());
-        tokio::spawn(async move { saga::execute_refunds(&app, &handle, &group.events, false).await });
+        tokio::spawn(async move { saga::execute_refunds(&app, &handle, &group, false).await });
     }
     Ok((handle, result))
 }

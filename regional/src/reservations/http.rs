@@ -326,8 +326,10 @@ async fn cancel(
     let operation = format!("POST /v1/reservations/{id}/cancel");
     let request = caller.request(command, key.as_deref(), &operation, &body)?;
     let CommandOutcome { handle, group, repeated } = send_command(&app, id.show(), request).await?;
-    let events = group.as_deref().map(|group| group.events.as_slice()).unwrap_or_default();
-    let refunds = saga::execute_refunds(&app, &handle, events, repeated).await;
+    let refunds = match &group {
+        Some(group) => saga::execute_refunds(&app, &handle, group, repeated).await,
+        None => Vec::new(),
+    };
     let kept = quoted.map_or(0, |quoted| quoted.fee.amount);
     let mut view = canceled(&handle, id, &refunds, kept)?;
     view.reservation = app.contacts.decrypt(&authorized, view.reservation).await;
