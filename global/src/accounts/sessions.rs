@@ -203,8 +203,16 @@ pub async fn list(
     responses((status = 204, description = "The session has ended; its tokens are invalid")))]
 pub async fn logout(State(app): State<App>, authorized: Authorized, client: Client) -> Result<StatusCode> {
     let claims = &authorized.actor()?.claims;
-    // If the session has ended already, the request is fulfilled.
-    end_and_publish(&app, claims.sub, claims.sid, "session.end", Some(claims.sub), &client).await?;
+    if !end_and_publish(&app, claims.sub, claims.sid, "session.end", Some(claims.sub), &client).await? {
+        // The token is valid although its session is not active: a restored backup lacks the sessions that began later.
+        let mut db = app.db().await?;
+        let tx = db.transaction().await?;
+        store::lock(&tx).await?;
+        let position = store::revoke_sessions(&tx, &[claims.sid], app.tokens_expired_at()).await?;
+        tx.commit().await?;
+        drop(db);
+        app.feed.publish(position).await;
+    }
     Ok(StatusCode::NO_CONTENT)
 }
 
