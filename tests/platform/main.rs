@@ -2,7 +2,7 @@
 //! launcher that `marquee up` uses and runs the journeys (test scenarios) in order; another starts a single region
 //! whose reservations expire within seconds; a third searches the logs of a region for secrets; a fourth uses a region as
 //! integrators do, with the examples of the API document and with generated clients; a fifth runs the browser tests;
-//! a sixth upgrades a platform and changes its regions.
+//! a sixth upgrades a platform and changes its regions; a seventh sells without `global` and restores its database.
 //!
 //! - `E2E_JOURNEYS=tokens,roles` runs only these journeys.
 //! - `E2E_SEED=n` repeats the random choices of an earlier run.
@@ -32,6 +32,7 @@ mod expiry;
 mod fixtures;
 mod gift_codes;
 mod given_up;
+mod global_away;
 mod journals;
 mod logs;
 mod operations;
@@ -270,6 +271,16 @@ async fn three_regions_that_change() {
             None => options.initial_version = Some(common::version::OLDEST),
         }
         run(options, journeys! { "upgrade" => upgrade::walk }).await;
+    }
+}
+
+/// A separate platform, because the restored backup discards data.
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+async fn three_regions_without_global() {
+    if is_selected("global-away") {
+        let folder = tempfile::Builder::new().prefix("marquee-test-").tempdir().unwrap();
+        let options = options(&upgrade::REGIONS, folder.path(), false, None);
+        run(options, journeys! { "global-away" => global_away::walk }).await;
     }
 }
 

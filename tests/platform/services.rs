@@ -2,6 +2,7 @@
 //! revocation reaches all services within a deadline; a region keeps working, and enforcing, while `global` is down,
 //! also after a restart.
 
+use std::path::Path;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -41,7 +42,7 @@ pub async fn walk(world: Arc<World>) {
 }
 
 /// A request that the service answers with 401 only if the token is invalid.
-fn authenticated_request(service: &str, client: &Client, show: &str) -> Request {
+pub fn authenticated_request(service: &str, client: &Client, show: &str) -> Request {
     match service {
         "global" => client.get("/v1/me"),
         _ => client.get(&format!("/v1/shows/{show}/reservations")),
@@ -50,7 +51,7 @@ fn authenticated_request(service: &str, client: &Client, show: &str) -> Request 
 
 /// The platform's own signing key, from `global`'s database. A token signed with it can be rejected only for its
 /// header or claims.
-async fn platform_signing_key(world: &World, kid: &Value) -> Ed25519KeyPair {
+pub async fn platform_signing_key(world: &World, kid: &Value) -> Ed25519KeyPair {
     let pool = migrations::pool(&world.run().postgres["global"], 1).unwrap();
     let db = pool.get().await.unwrap();
     let kid = kid.as_str().unwrap();
@@ -310,12 +311,17 @@ async fn operate_with_a_certificate(world: &World, account: &str, show: &str) {
     let check_in = operator.post(&format!("/v1/shows/{show}/check-ins"), &json!({})).await;
     assert_eq!(check_in.unwrap_err().code(), "forbidden");
 
-    // For a region that is up, this order is audited and changes nothing. On a busy machine the region may count as
-    // down for a moment.
+    // For a region that is up, this order is audited and changes nothing.
+    order_with_certificate(world, folder.path(), "undrain", "us").await;
+}
+
+/// Runs `marquee ctl --certificate` at `us` until it succeeds: on a busy machine a region may count as down for a moment.
+pub async fn order_with_certificate(world: &World, folder: &Path, order: &str, region: &str) {
+    let url = format!("http://{}", world.address("regional-us"));
     let deadline = Instant::now() + Duration::from_secs(120);
     loop {
         let mut ctl = tokio::process::Command::new(crate::program());
-        ctl.args(["ctl", "undrain", "us", "--url", url.as_str(), "--certificate"]).arg(folder.path());
+        ctl.args(["ctl", order, region, "--url", url.as_str(), "--certificate"]).arg(folder);
         let output = ctl.output().await.unwrap();
         if output.status.success() {
             return;

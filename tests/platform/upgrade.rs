@@ -31,16 +31,7 @@ pub fn previous_program() -> Option<PathBuf> {
 }
 
 pub async fn walk(world: Arc<World>) {
-    let world = &*world;
-    let admin = world.staff("admin", None).await.at(world.gateway("ap").base());
-    let film = admin.post_once("/v1/movies", json!({"title": "The Long Night", "runtime_min": 95})).await;
-    let movie = text(&film.ok(201), "id");
-    let mut shows = Vec::new();
-    for region in REGIONS {
-        shows.push(new_show(&admin, &movie, region).await);
-    }
-    let customer = world.customer("ap").await.client;
-    let run = Scenario { world, admin, customer, movie, shows, bought: AtomicUsize::new(0) };
+    let run = Box::pin(Scenario::new(&world)).await;
 
     let done = CancellationToken::new();
     let changes = async {
@@ -53,18 +44,31 @@ pub async fn walk(world: Arc<World>) {
     run.verify().await;
 }
 
-struct Scenario<'a> {
+pub struct Scenario<'a> {
     world: &'a World,
     /// At the gateway of `ap`, which is neither lost nor removed.
-    admin: Client,
-    customer: Client,
+    pub admin: Client,
+    pub customer: Client,
     movie: String,
     /// One for each of [`REGIONS`].
-    shows: Vec<String>,
+    pub shows: Vec<String>,
     bought: AtomicUsize,
 }
 
-impl Scenario<'_> {
+impl<'a> Scenario<'a> {
+    /// Creates a customer, and a show in each region.
+    pub async fn new(world: &'a World) -> Self {
+        let admin = world.staff("admin", None).await.at(world.gateway("ap").base());
+        let film = admin.post_once("/v1/movies", json!({"title": "The Long Night", "runtime_min": 95})).await;
+        let movie = text(&film.ok(201), "id");
+        let mut shows = Vec::new();
+        for region in REGIONS {
+            shows.push(new_show(&admin, &movie, region).await);
+        }
+        let customer = world.customer("ap").await.client;
+        Self { world, admin, customer, movie, shows, bought: AtomicUsize::new(0) }
+    }
+
     async fn upgrade(&self) {
         let (world, previous) = (self.world, previous_program());
         self.wait_for_sales().await;
@@ -182,7 +186,7 @@ impl Scenario<'_> {
     }
 
     /// Buys one seat after the other, of each show in turn.
-    async fn buy_until(&self, done: &CancellationToken) {
+    pub async fn buy_until(&self, done: &CancellationToken) {
         for row in 'A'..='H' {
             for number in 1..=100 {
                 for show in &self.shows {
@@ -236,14 +240,14 @@ impl Scenario<'_> {
     }
 
     /// Waits for a whole further purchase of every show. The purchases have their own deadline.
-    async fn wait_for_sales(&self) {
+    pub async fn wait_for_sales(&self) {
         let target = self.bought.load(Ordering::Relaxed) + self.shows.len();
         while self.bought.load(Ordering::Relaxed) <= target {
             sleep(PAUSE).await;
         }
     }
 
-    async fn wait_for_region(&self, name: &str, field: &str, value: Value) {
+    pub async fn wait_for_region(&self, name: &str, field: &str, value: Value) {
         wait_for_regions(&self.admin, &format!("`{field}` of {name} to be {value}"), DEADLINE, |regions| {
             regions.iter().any(|region| region["name"] == name && region[field] == value)
         })
@@ -288,7 +292,7 @@ async fn new_show(admin: &Client, movie: &str, region: &str) -> String {
     text(&show, "id")
 }
 
-fn is_final(response: &Response) -> bool {
+pub fn is_final(response: &Response) -> bool {
     response.code() < 500 && response.json()["code"] != "idempotency-key-in-flight"
 }
 
@@ -305,7 +309,7 @@ async fn assert_refused(request: Request, code: &str) {
     repeat_until(request, |response| response.any_problem()["code"] == code).await.problem(409, code);
 }
 
-async fn repeat_until(request: Request, is_wanted: impl Fn(&Response) -> bool) -> Response {
+pub async fn repeat_until(request: Request, is_wanted: impl Fn(&Response) -> bool) -> Response {
     let started = Instant::now();
     loop {
         match request.attempt().await {
