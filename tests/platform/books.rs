@@ -50,7 +50,7 @@ pub async fn walk(world: Arc<World>) {
     step("the card payment is in exactly one payout");
     let provider = world.provider().expect("the test provider runs");
     for _ in 0..2 {
-        provider.post("/v1/payouts", json!({})).await.ok(200);
+        assert_eq!(provider.post("/v1/payouts", json!({})).await.code(), 200);
     }
     let admin = world.staff("admin", None).await.at(world.gateway("eu").base());
     let mut lines = wait_until("the import of the payout", DEADLINE, async || {

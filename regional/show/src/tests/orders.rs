@@ -238,7 +238,7 @@ fn an_exchange_is_a_credit_note_and_a_sale() {
     send(&mut stage, take);
     stage.settle(payment, Outcome::Completed);
     // This refund goes through the old payment, but only the new reservation gets a credit note.
-    let back = PutBack { payment, refund: refund(&mut stage, payment, Some(100)), amount: 100 };
+    let back = PutBack { payment, refund: refund(&mut stage, payment, Some(100)), amount: 100, by: None };
     let back = ExchangeCommand::PutBack(back, stage.refund_id());
     send(&mut stage, back);
     assert_eq!(receipts(&stage, old), [(1, ReceiptKind::Sale, 3_130), (2, ReceiptKind::Exchange, -3_030)]);
