@@ -56,6 +56,15 @@ pub enum Command {
         #[arg(long, value_name = "PART,…", value_delimiter = ',')]
         only: Vec<String>,
     },
+    /// People arrive at a fixed rate, sign in and buy, on a new platform; prints the cores for 200,000 in ten minutes
+    OnSale {
+        /// Number of people
+        #[arg(long, value_name = "N", default_value_t = 20_000, value_parser = clap::value_parser!(u32).range(1..=200_000))]
+        people: u32,
+        /// Time in which they arrive
+        #[arg(long, value_name = "S", default_value_t = 600, value_parser = clap::value_parser!(u64).range(1..=3_600))]
+        seconds: u64,
+    },
     /// Measure one aspect of shows, compared with other designs or with a target
     Show {
         #[command(subcommand)]

@@ -35,6 +35,7 @@ async fn main() -> anyhow::Result<()> {
         }
         Command::BareServer { listen, folder } => bench::http::bare::serve(listen, &folder).await,
         Command::All { out, short, rounds, only } => all(&out, short, rounds as usize, &only).await,
+        Command::OnSale { people, seconds } => on_sale(people, seconds).await,
         Command::Show { what } => show(what).await,
     }
 }
@@ -100,6 +101,15 @@ async fn all(out: &Path, short: bool, rounds: usize, only: &[String]) -> anyhow:
     progress.finish();
     finished?;
     println!("figures and plots are in {}", out.display());
+    Ok(())
+}
+
+async fn on_sale(people: u32, seconds: u64) -> anyhow::Result<()> {
+    println!("{}", Machine::detect());
+    let progress = Progress::new(0, false);
+    let report = bench::whole::on_sale(people as usize, Duration::from_secs(seconds), &progress).await;
+    progress.finish();
+    println!("{}", report?.table());
     Ok(())
 }
 

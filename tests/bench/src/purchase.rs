@@ -157,17 +157,22 @@ fn latency(histogram: &Histogram<u64>) -> Latency {
     }
 }
 
+/// Creates a customer, and returns the username and the password.
+pub(super) async fn new_account(api: &Api) -> Result<(String, String), Failure> {
+    let username = format!("bench-{:012x}", rand::random::<u64>() >> 16);
+    let password = format!("{:032x}", rand::random::<u128>());
+    let body = json!({
+        "email": format!("{username}@marquee.example"), "username": username, "name": "Bench",
+        "password": password,
+    });
+    api.post("/v1/auth/signup", &body).await?;
+    Ok((username, password))
+}
+
 pub(super) async fn sign_up(api: &Api, clients: usize, progress: &Progress) -> anyhow::Result<Vec<Api>> {
-    let run: u32 = rand::random();
     stream::iter(0..clients)
-        .map(|i| async move {
-            let (username, password) =
-                (format!("bench-{run:08x}-{i}"), format!("{:032x}", rand::random::<u128>()));
-            let body = json!({
-                "email": format!("{username}@marquee.example"), "username": username, "name": "Bench",
-                "password": password,
-            });
-            api.post("/v1/auth/signup", &body).await?;
+        .map(|_| async move {
+            let (username, password) = new_account(api).await?;
             let customer = api.signed_in(&username, &password).await?;
             progress.tick(1);
             Ok::<_, Failure>(customer)

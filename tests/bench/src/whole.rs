@@ -78,6 +78,27 @@ pub async fn whole(
     progress: &Progress,
     mut keep: impl FnMut(Report) -> anyhow::Result<()>,
 ) -> anyhow::Result<()> {
+    let (folder, platform) = start(progress).await?;
+    let run = platform.run();
+    let measured = async {
+        for (name, part) in parts(plan, folder.path(), &run, progress) {
+            if only.is_empty() || only.iter().any(|wanted| wanted == name) {
+                progress.line(&format!("— {name}"));
+                keep(part.await.map_err(|error| error.context(name))?)?;
+            }
+        }
+        anyhow::Ok(())
+    };
+    stop_after(platform, measured).await
+}
+
+/// Runs `bench on-sale` on a new platform. It takes too long to be a part of [`whole`].
+pub async fn on_sale(people: usize, time: Duration, progress: &Progress) -> anyhow::Result<Report> {
+    let (folder, platform) = start(progress).await?;
+    stop_after(platform, http::on_sale::on_sale(folder.path(), people, time, progress)).await
+}
+
+async fn start(progress: &Progress) -> anyhow::Result<(Scratch, Platform)> {
     raise_file_limit();
     let folder = Scratch::new()?;
     // Servers may run as other users, which need access to this folder.
@@ -90,15 +111,13 @@ pub async fn whole(
     };
     progress.line("starting a platform of one region");
     let platform = Platform::start(options).await?;
-    let measured = async {
-        for (name, part) in parts(plan, folder.path(), &platform.run(), progress) {
-            if only.is_empty() || only.iter().any(|wanted| wanted == name) {
-                progress.line(&format!("— {name}"));
-                keep(part.await.map_err(|error| error.context(name))?)?;
-            }
-        }
-        anyhow::Ok(())
-    };
+    Ok((folder, platform))
+}
+
+async fn stop_after<T>(
+    platform: Platform,
+    measured: impl Future<Output = anyhow::Result<T>>,
+) -> anyhow::Result<T> {
     let measured = tokio::select! {
         measured = measured => measured,
         () = common::http::stop_signal() => Err(anyhow::anyhow!("interrupted")),

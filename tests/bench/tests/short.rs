@@ -61,6 +61,31 @@ fn every_part_runs_and_counts_something() {
         }
         drawn(&out.path().join(format!("{part}.svg")));
     }
+    // Not a test of its own, because its platform would start during the measurements above.
+    on_sale_counts_every_visit();
+}
+
+fn on_sale_counts_every_visit() {
+    let ran = Command::new(env!("CARGO_BIN_EXE_bench"))
+        .env("E2E_PROGRAM", bench::program::built().unwrap())
+        .args(["on-sale", "--people", "4", "--seconds", "2"])
+        .output()
+        .unwrap();
+    assert!(ran.status.success(), "{}", String::from_utf8_lossy(&ran.stderr));
+    let output = String::from_utf8_lossy(&ran.stdout);
+    // Only failures that a slow machine causes are allowed.
+    let slow: u32 = output
+        .lines()
+        .filter_map(|line| line.strip_prefix("failed with ")?.split_once(": "))
+        .filter(|(reason, _)| {
+            ["503", "504", "no-answer", "payment-pending"].iter().any(|slow| reason.starts_with(slow))
+        })
+        .map(|(_, count)| count.parse::<u32>().unwrap())
+        .sum();
+    assert!(output.contains(&format!("4 visits: {} completed, {slow} failed", 4 - slow)), "{output}");
+    for row in ["sign in", "pay", "whole visit", "gateway", "global", "regional"] {
+        assert!(output.lines().any(|line| line.starts_with(row)), "no {row} in {output}");
+    }
 }
 
 fn names<'a>(list: &'a [Value], key: &str) -> Vec<&'a str> {

@@ -9,6 +9,7 @@ mod events;
 pub mod mixed;
 mod naive;
 mod nginx;
+pub mod on_sale;
 pub mod read;
 pub mod stage;
 pub mod watch;
