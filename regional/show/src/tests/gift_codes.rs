@@ -268,7 +268,8 @@ fn the_checks_find_a_payment_that_the_book_lacks_or_has_twice() {
     let payment = show.start_payment(held, Method::GiftCard).unwrap();
     show.settle(payment, Outcome::Completed);
     assert!(!Claim::all_of(&show.show)[0].holds(book.state()));
-    for expected in [0, 1] {
+    // The second event is impossible, and also makes the balance of the fold wrong.
+    for expected in [0, 2] {
         book.stage.append(record(BookEvent::Taken { payment, card: book.card, amount: 1_000 }));
         assert_eq!(faults(&book.stage).len(), expected);
     }
