@@ -33,6 +33,9 @@ const LOOK: Duration = Duration::from_millis(500);
 /// [`REPEAT_FACTOR`] times as long as the last comparison took.
 const REPEAT_AFTER: Duration = Duration::from_secs(1);
 const REPEAT_FACTOR: u32 = 8;
+/// The pause after a comparison that found nothing. A region discards its results when it goes down, and may be up again
+/// before this task reads its state. Without another comparison it would never report that it has caught up.
+const REFRESH_AFTER: Duration = Duration::from_mins(2);
 const CONNECT: Duration = Duration::from_secs(2);
 /// The longest wait until shows with missing entries are led. A show that cannot be led must not delay the others.
 const LONGEST: Duration = Duration::from_secs(5);
@@ -96,7 +99,8 @@ impl ComparisonState {
         let came_back = !std::mem::replace(&mut self.was_reachable, is_reachable) && is_reachable;
         let Some((ended, took)) = self.ended else { return true };
         let waited = now.duration_since(ended) >= REPEAT_AFTER.max(took * REPEAT_FACTOR);
-        came_back || waited && (self.is_open || !is_up)
+        let is_stale = now.duration_since(ended) >= REFRESH_AFTER;
+        came_back || waited && (self.is_open || !is_up || is_stale)
     }
 }
 
@@ -195,5 +199,16 @@ mod tests {
         assert!(known.is_due(now + REPEAT_AFTER * REPEAT_FACTOR, true, true));
         known.is_open = false;
         assert!(!known.is_due(now, true, false) && known.is_due(now, true, true), "it is reachable again");
+    }
+
+    #[test]
+    fn a_region_whose_outage_was_missed_is_compared_again() {
+        let now = Instant::now();
+        let mut known =
+            ComparisonState { ended: Some((now, Duration::ZERO)), is_open: false, was_reachable: true };
+        assert!(!known.is_due(now + REFRESH_AFTER / 2, true, true));
+        assert!(known.is_due(now + REFRESH_AFTER, true, true));
+        known.ended = Some((now, REFRESH_AFTER));
+        assert!(!known.is_due(now + REFRESH_AFTER, true, true), "the last comparison took long");
     }
 }
