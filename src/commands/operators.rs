@@ -122,7 +122,9 @@ fn print_voters(registry: &Value) {
         let text = |field: &str| member[field].as_str().unwrap_or("?").to_owned();
         let lag = member["lag"].as_u64().map_or_else(|| "?".to_owned(), |entries| entries.to_string());
         let state = text("state").replace('_', " ");
-        println!("{:>8} {:<16} {state:<12} {lag:>12}  {}", member["id"], text("region"), text("url"));
+        // A JSON value ignores the width of a format.
+        let id = member["id"].to_string();
+        println!("{id:>8} {:<16} {state:<12} {lag:>12}  {}", text("region"), text("url"));
     }
     println!("leader: {}", registry["leader"].as_str().unwrap_or("none"));
 }
