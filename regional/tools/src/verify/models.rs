@@ -3,11 +3,13 @@
 
 use std::collections::BTreeMap;
 
-use common::{PaymentId, ShowId, TicketId};
+use common::{PaymentId, ReservationId, ShowId, TicketId};
 use jiff::Timestamp;
 use serde::Serialize;
 use serde_json::{Map, Value, json};
-use show::{Line, Moment, Reservation, SeatType, Show, TicketStatus, Waiver, WithId};
+use show::{
+    Breakdown, Line, Moment, Reservation, ReservationStatus, SeatType, Show, TicketStatus, Waiver, WithId,
+};
 use tokio_postgres::Transaction;
 
 use super::breach::{BreachCollector, Rule};
@@ -109,6 +111,19 @@ struct Rest<'a> {
     /// The tickets of visitors who left and may enter again.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     o: Vec<TicketId>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    b: Option<Breakdown>,
+    /// When food and drink were handed out.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    h: Option<Timestamp>,
+    /// The amount due of a held reservation, if it is not the total.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    due: Option<i64>,
+    /// The reservations before and after an exchange.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    from: Option<ReservationId>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    to: Option<ReservationId>,
 }
 
 fn rest(show: &Show, reservation: &WithId<'_, Reservation>) -> String {
@@ -117,12 +132,19 @@ fn rest(show: &Show, reservation: &WithId<'_, Reservation>) -> String {
     let seat = |line: &Line| {
         (name(line.seat), show.plan.place(line.seat).kind, show.category(line.category), line.amount)
     };
+    let has_discount = reservation.seats.iter().chain(&reservation.given_up).any(|line| line.discount != 0);
+    let (is_held, due) = (reservation.status == ReservationStatus::Reserved, show.due_minor(reservation));
     let rest = Rest {
         s: lines.iter().map(seat).collect(),
         p: show.payments_of(reservation).map(|payment| payment.id).collect(),
         t: reservation.tickets().map(|t| (t.id, name(t.seat), t.status)).collect(),
         w: &reservation.waivers,
         o: reservation.tickets().filter(|t| t.is_outside()).map(|t| t.id).collect(),
+        b: (reservation.order.is_some() || has_discount).then(|| show.breakdown(reservation)),
+        h: reservation.order.as_ref().and_then(|order| order.handed_out_at),
+        due: (is_held && due != reservation.total_minor()).then_some(due),
+        from: show.trade_in(reservation).map(|old| old.reservation),
+        to: show.successor(reservation),
     };
     serde_json::to_string(&rest).expect("plain data")
 }
