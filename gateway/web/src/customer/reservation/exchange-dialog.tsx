@@ -5,6 +5,7 @@ import { useState } from 'preact/hooks';
 import { once } from '../../api/attempt.ts';
 import { call, read } from '../../api/client.ts';
 import type { ReservedSeat, Show } from '../../api/types.ts';
+import { pricingOf } from '../../order/pricing.ts';
 import type { Seat } from '../../seat-map/seats.ts';
 import { exchange as text } from '../../text/exchange.ts';
 import { show as showText } from '../../text/show.ts';
@@ -101,6 +102,7 @@ function NewSeats({ show, hall, old, reservation, page, onClose }: Props & ShowA
     if (chosen.includes(seat)) setPicked(chosen.filter(other => other !== seat));
     else if (map?.statusOf(seat) === 'f') setPicked([...chosen, seat]);
   };
+  const { prices } = pricingOf(show, reservation.customer_id ? 'online' : 'counter');
   const problem = submit.problem ?? quoted.problem;
   const hasFood =
     reservation.breakdown?.lines.some(({ kind }) => kind === 'item') && old.length === reservation.seats.length;
@@ -109,7 +111,7 @@ function NewSeats({ show, hall, old, reservation, page, onClose }: Props & ShowA
       <p>
         {text.how(old.length)} {hasFood && text.food}
       </p>
-      <Map show={show} hall={hall} chosen={chosen} known={known} onPick={pick} onReady={setMap} />
+      <Map show={{ ...show, prices }} hall={hall} chosen={chosen} known={known} onPick={pick} onReady={setMap} />
       <p role="status">
         {showText.chosen(chosen.map(seat => seat.name))}{' '}
         {quote && (

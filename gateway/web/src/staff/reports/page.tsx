@@ -120,6 +120,7 @@ function Tables({ cinema, items, from, to, today }: TablesProps) {
           <dd>{amount(all.refunded)}</dd>
         </div>
       </dl>
+      <p class="hint takings-scope">{text.scope}</p>
       <DayChart days={days} nameOf={dayOf} amount={amount} />
       <Table
         title={text.byDay}

@@ -7,6 +7,8 @@ export const reports: typeof en = {
   from: 'Erster Tag',
   to: 'Letzter Tag',
   total: 'Nach Erstattungen',
+  scope:
+    'Geschenkkarten sind nicht enthalten. Nach einem Umtausch zählt eine Zahlung weiter für die ursprüngliche Vorstellung.',
   tickets: 'Tickets',
   cash: 'Bar',
   card: 'Karte',
