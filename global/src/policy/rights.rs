@@ -25,7 +25,7 @@ const PERMISSIONS: &[(&str, &[&str])] = &[
     ("policy", &["read", "write"]),
     ("price_card", &["write"]),
     ("refund", &["create"]),
-    ("region", &["drain", "restore", "give_up"]),
+    ("region", &["drain", "restore", "give_up", "add"]),
     ("report", &["read"]),
     ("reservation", &["read", "create", "sell", "cancel", "correct"]),
     ("show", &["write", "block", "cancel", "move"]),

@@ -96,7 +96,7 @@ struct RegionHealth {
     /// Whether the region reports to the leader of the registry that its Postgres accepts writes. `null` if
     /// the leader did not respond.
     well: Option<bool>,
-    /// For how many seconds the region has been healthy without interruption and its journals complete.
+    /// For how many milliseconds the region has been healthy without interruption and its journals complete.
     /// `null` if it is not.
     well_for_ms: Option<u64>,
     /// The number of shows whose journals the region replicates.

@@ -43,7 +43,8 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/regions/{name}/restored", Permission::Role("region", "restore")),
     ("POST", "/v1/regions/{name}/give-up", Permission::Role("region", "give_up")),
     ("POST", "/v1/cluster/finish-upgrade", Permission::Role("voter", "write")),
-    ("POST", "/v1/regions/{name}/add", Permission::Role("voter", "write")),
+    // Operators lack this right by default, because clients send their tokens to the address that the call sets.
+    ("POST", "/v1/regions/{name}/add", Permission::Role("region", "add")),
     ("POST", "/v1/regions/{name}/remove", Permission::Role("voter", "write")),
     ("PUT", "/v1/voters/{id}", Permission::Role("voter", "write")),
     ("DELETE", "/v1/voters/{id}", Permission::Role("voter", "write")),
