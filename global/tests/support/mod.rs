@@ -91,6 +91,15 @@ impl Answer {
 
 impl Service {
     pub async fn start(config: Config) -> Self {
+        // A closed listener can stay open for a moment: in a task of a stopped service, or in a child process that
+        // another test is starting.
+        let deadline = Instant::now() + DEADLINE;
+        for address in [&config.listen, &config.ops_listen, &config.grpc_listen] {
+            while tokio::net::TcpStream::connect(address).await.is_ok() {
+                assert!(Instant::now() < deadline, "{address} is in use");
+                tokio::time::sleep(Duration::from_millis(10)).await;
+            }
+        }
         let stop = CancellationToken::new();
         let running = tokio::spawn(global::run(config.clone(), stop.clone()));
         let mut service = Self { config, client: reqwest::Client::new(), stop, running: Some(running) };
