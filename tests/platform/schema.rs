@@ -94,9 +94,11 @@ pub async fn walk(world: Arc<World>) {
     std::fs::write(folder.path().join(GENERATED_IDS), "").unwrap();
     std::fs::write(folder.path().join("serializer.py"), SERIALIZER).unwrap();
     // A new admin instead of the platform's own, so that changes to the account do not affect later journeys.
-    let admin = world.new_staff("eu", json!([{"role": "admin"}])).await.client;
+    // Each run gets its account when it starts, because two runs can outlast an access token.
+    let new_admin = || async { world.new_staff("eu", json!([{"role": "admin"}])).await.client };
+    let admin = new_admin().await;
     std::fs::write(folder.path().join(REAL_IDS), real_ids(world, &admin).await).unwrap();
-    let employee = world.new_staff("eu", json!([{"role": "employee", "region": "eu"}])).await.client;
+    let employee = world.new_staff("eu", json!([{"role": "employee", "region": "eu"}]));
     let customer = world.customer("eu").await.client;
 
     let before = rules(&admin).await;
@@ -114,17 +116,20 @@ pub async fn walk(world: Arc<World>) {
         async {
             [
                 schemathesis.run("an admin", &admin, GENERATED_IDS, ALL_PHASES).await,
-                schemathesis.run("an employee", &employee, GENERATED_IDS, RANDOM_PHASES).await,
+                schemathesis.run("an employee", &employee.await.client, GENERATED_IDS, RANDOM_PHASES).await,
             ]
         },
         async {
             [
                 schemathesis.run("a customer", &customer, GENERATED_IDS, ALL_PHASES).await,
-                schemathesis.run("an admin with existing ids", &admin, REAL_IDS, ALL_PHASES).await,
+                schemathesis
+                    .run("an admin with existing ids", &new_admin().await, REAL_IDS, ALL_PHASES)
+                    .await,
             ]
         },
     );
     let failed: Vec<String> = first.into_iter().chain(second).flatten().collect();
+    let admin = new_admin().await;
     // Policy rules that schemathesis created would affect later journeys, for example allow customers to check in.
     for rule in rules(&admin).await.iter().filter(|rule| !before.contains(rule)) {
         step(&format!("removes a policy rule that schemathesis created: {rule}"));
@@ -170,7 +175,8 @@ impl Schemathesis {
             command.args(["--exclude-operation-id", operation]);
         }
         let started = Instant::now();
-        let limit = Duration::from_secs(200 + 15 * u64::from(self.cases));
+        // Only ends a run that hangs: the time grows with the API, and each request has its own timeout.
+        let limit = Duration::from_secs(440 + 15 * u64::from(self.cases));
         let output = tokio::time::timeout(limit, command.output()).await;
         let output =
             output.unwrap_or_else(|_| panic!("schemathesis as {caller} took more than {limit:?}")).unwrap();
