@@ -98,6 +98,8 @@ struct KeyedRequest<'a> {
         (status = 201, description = "The seats are held", body = ReservationView,
          headers(("Location" = String, description = "The path of the reservation"),
                  ("Idempotent-Replayed" = Option<bool>, description = "`true` when it was answered before"))),
+        (status = 403, description = "`forbidden`: your roles do not allow you to reserve seats, or to sell them to a `guest`",
+         body = ProblemDetails, content_type = "application/problem+json"),
         (status = 409, description = "`seats-unavailable` with `seats` (or, of `best`, how many are `free`), `single-seat-gap` and `companion-alone` with `seats`, `seat-limit`, `category-limit` and `address-limit` with `limit`, `hold-limit` with `until` and, if it applies to single seats, `seats`, `not-on-sale`",
          body = ProblemDetails, content_type = "application/problem+json"),
         (status = 421, description = "`not-owner`: the show has a new owner, which did not respond",
