@@ -34,15 +34,15 @@ SELECT b.show_id, 0, 0, 0, b.incarnation
   FROM unnest($1::uuid[], $2::bigint[]) AS b (show_id, incarnation) ORDER BY b.show_id
     ON CONFLICT DO NOTHING";
 
+/// Also makes the projector fold a show again if entries that it had projected are dropped; only a disowned store drops
+/// such entries. It is one statement, because `COMMIT` is sent without waiting for a response.
 const CUT: &str = "
+WITH unprojected AS (
+    DELETE FROM projected p USING unnest($1::uuid[], $2::bigint[]) AS b (show_id, upto)
+     WHERE p.show_id = b.show_id AND p.seq > b.upto
+)
 DELETE FROM show_journal j USING unnest($1::uuid[], $2::bigint[]) AS b (show_id, upto)
  WHERE j.show_id = b.show_id AND j.seq > b.upto";
-
-/// Makes the projector fold a show again if entries that it had projected are dropped. Only a disowned store drops such
-/// entries.
-const UNPROJECT: &str = "
-DELETE FROM projected p USING unnest($1::uuid[], $2::bigint[]) AS b (show_id, upto)
- WHERE p.show_id = b.show_id AND p.seq > b.upto";
 
 const ADD: &str = "
 INSERT INTO show_journal (show_id, seq, epoch, session, attempt, at, format, hash, events)
@@ -83,7 +83,6 @@ pub struct Connection {
     marks: Statement,
     create: Statement,
     cut: Statement,
-    unproject: Statement,
     add: Statement,
     heads: Statement,
     mark: Statement,
@@ -113,11 +112,10 @@ impl Connection {
         let client = Object::take(pool.get().await?);
         client.batch_execute(SETTINGS).await?;
         let (lock, marks) = (client.prepare(LOCK).await?, client.prepare(MARKS).await?);
-        let unproject = client.prepare(UNPROJECT).await?;
         let (create, cut) = (client.prepare(CREATE).await?, client.prepare(CUT).await?);
         let (add, heads) = (client.prepare(ADD).await?, client.prepare(HEADS).await?);
         let mark = guard::prepare(&client).await?;
-        Ok(Self { client: Arc::new(client), lock, marks, create, cut, unproject, add, heads, mark })
+        Ok(Self { client: Arc::new(client), lock, marks, create, cut, add, heads, mark })
     }
 
     pub fn is_closed(&self) -> bool {
@@ -200,7 +198,6 @@ impl Connection {
         if !shows.is_empty() {
             let params: [&(dyn tokio_postgres::types::ToSql + Sync); 2] = [&shows, &uptos];
             self.client.execute(&self.cut, &params).await?;
-            self.client.execute(&self.unproject, &params).await?;
         }
         Ok(())
     }

@@ -182,6 +182,13 @@ async fn a_disowned_store_discards_its_commits_and_is_projected_again() {
     let (rest, last) = append(show, ballot(4, 1, 2), first, &["went on"], 0);
     whole.entries.extend(rest.entries);
     whole.ballot = ballot(5, 0, 0);
+    // The entries are dropped only together with the projected position.
+    let reject = "CREATE FUNCTION reject() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE 'rejected'; END $$;
+                  CREATE TRIGGER reject BEFORE DELETE ON projected FOR EACH ROW EXECUTE FUNCTION reject()";
+    client.batch_execute(reject).await.unwrap();
+    assert_eq!(store.restore(show, Restore { append: whole.clone(), incarnation: 1 }).await, None);
+    assert_eq!(store.head(show).await.unwrap().unwrap().last.seq, 3);
+    client.batch_execute("DROP TRIGGER reject ON projected").await.unwrap();
     let marked = store.restore(show, Restore { append: whole, incarnation: 1 }).await.unwrap();
     assert_eq!(marked.reply.answer, Answer::Appended { upto: 2, sent: 7 });
     let head = store.head(show).await.unwrap().unwrap();
