@@ -14,6 +14,8 @@ use super::texts::Text;
 
 /// For connecting, and for each answer of the server.
 const TIMEOUT: Duration = Duration::from_secs(10);
+/// For a whole mail. It must end before the mail's claim does, or another worker would send the mail too.
+const MAIL_TIMEOUT: Duration = Duration::from_secs(45);
 
 type Smtp = AsyncSmtpTransport<Tokio1Executor>;
 
@@ -65,10 +67,11 @@ impl Transport {
                     .map_err(|e| SendError::Temporary(e.to_string()))?
                     .map_err(|e| SendError::Temporary(e.to_string()))
             }
-            Self::Smtp(smtp) => match smtp.send(message).await {
-                Ok(_) => Ok(()),
-                Err(error) if is_permanent(&error) => Err(SendError::Refused(error.to_string())),
-                Err(error) => Err(SendError::Temporary(error.to_string())),
+            Self::Smtp(smtp) => match tokio::time::timeout(MAIL_TIMEOUT, smtp.send(message)).await {
+                Ok(Ok(_)) => Ok(()),
+                Ok(Err(error)) if is_permanent(&error) => Err(SendError::Refused(error.to_string())),
+                Ok(Err(error)) => Err(SendError::Temporary(error.to_string())),
+                Err(_) => Err(SendError::Temporary("the mail server did not accept the mail in time".into())),
             },
         }
     }

@@ -183,12 +183,16 @@ pub async fn set_password(
 /// link only with it.
 pub async fn add_token(app: &App, mail: Uuid, user: UserId, address: &str, body: &mut String) -> Result<()> {
     let Some(start) = body.find(TICKETS_LINK).map(|at| at + TICKETS_LINK.len()) else { return Ok(()) };
-    let db = app.db().await?;
-    if !store::is_guest(&db, user).await? {
+    let mut db = app.db().await?;
+    let tx = db.transaction().await?;
+    // The token's row contains the address, so it must not be written after the account's deletion.
+    let account = super::store::find_for_token(&tx, user).await?;
+    if !account.is_some_and(|account| account.user.guest && !account.deleted) {
         return Ok(());
     }
     let token = tokens::derive(&app.sealing, Purpose::Tickets, mail);
-    tokens::activate(&db, &token, Purpose::Tickets, user, address).await?;
+    tokens::activate(&tx, &token, Purpose::Tickets, user, address).await?;
+    tx.commit().await?;
     let end = body[start..].find(char::is_whitespace).map_or(body.len(), |length| start + length);
     body.insert_str(end, &format!("&token={token}"));
     Ok(())

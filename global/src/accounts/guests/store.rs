@@ -111,11 +111,6 @@ pub async fn with_tickets(
     Ok(rows.iter().map(guest).collect())
 }
 
-pub async fn is_guest(db: &impl GenericClient, id: UserId) -> Result<bool> {
-    let row = db::row(db, "SELECT guest FROM users WHERE id = $1", &[&id.0]).await?;
-    Ok(row.is_some_and(|row| row.get(0)))
-}
-
 /// Replaces the address of a guest. The next round of maintenance computes the key by which the account is searched.
 pub async fn set_address(db: &impl GenericClient, key: &SealingKey, id: UserId, email: &str) -> Result<()> {
     let sql = "UPDATE users SET email = $2, email_verified = false, search_key = NULL, version = version + 1
@@ -237,6 +232,6 @@ mod tests {
         assert_eq!(erase_unused(&app).await.unwrap(), 0);
         let names = db::rows(&db, "SELECT name FROM users ORDER BY name", &[]).await.unwrap();
         assert_eq!(names.iter().map(|row| row.get(0)).collect::<Vec<String>>(), ["", "Ann"]);
-        assert!(is_guest(&db, used).await.unwrap());
+        assert!(crate::accounts::store::find(&db, used).await.unwrap().unwrap().user.guest);
     }
 }
