@@ -191,6 +191,28 @@ async fn after_an_smtp_outage_each_mail_arrives_except_those_to_deleted_accounts
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_mail_that_fails_does_not_hold_back_the_rest_of_its_batch() {
+    let stage = stage(into_folder).await;
+    let ann = stage.service.sign_up("ann").await;
+    stage.idle().await;
+    // The oldest mail is of a kind that this release cannot send.
+    let insert = format!(
+        "INSERT INTO mail_outbox (id, channel, kind, user_id, address, text, created_at)
+         SELECT gen_random_uuid(), 'order', CASE n WHEN 1 THEN 'unknown' ELSE 'order_confirmed' END, '{}', '', 'text',
+                now() + n * interval '1 microsecond' - interval '1 second'
+           FROM generate_series(1, 20) n",
+        ann.parse::<UserId>().unwrap().0
+    );
+    stage.sql(&insert).await;
+    let sent =
+        "SELECT count(*) FROM mail_outbox WHERE channel = 'order' AND outcome = 'sent' AND attempts = 1";
+    eventually("19 mails at their first attempt", async || stage.sql(sent).await[0].get::<_, i64>(0) == 19)
+        .await;
+    assert_eq!(stage.to("ann@marquee.example").len(), 19);
+    assert_eq!(stage.sql("SELECT FROM mail_outbox WHERE done_at IS NULL").await.len(), 1);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_rush_of_orders_does_not_delay_a_password_reset() {
     let stage = stage(into_folder).await;
     let ann = stage.service.sign_up("ann").await;

@@ -223,6 +223,8 @@ pub struct NoticeRecipient {
     /// Whether also by text message.
     pub wants_messages: bool,
     pub language: Option<String>,
+    pub email: Option<String>,
+    pub is_guest: bool,
 }
 
 /// Those of these users who receive notices about their orders.
@@ -231,16 +233,15 @@ pub async fn notice_recipients(
     ids: &[UserId],
 ) -> Result<HashMap<UserId, NoticeRecipient>> {
     let ids: Vec<_> = ids.iter().map(|id| id.0).collect();
-    let sql = "SELECT id, sms AND phone_verified, language FROM users
+    let sql = "SELECT id, sms AND phone_verified, language, email, guest FROM users
                WHERE id = ANY($1) AND NOT disabled AND deleted_at IS NULL";
-    let recipient = |row: &Row| NoticeRecipient { wants_messages: row.get(1), language: row.get(2) };
+    let recipient = |row: &Row| NoticeRecipient {
+        wants_messages: row.get(1),
+        language: row.get(2),
+        email: row.get(3),
+        is_guest: row.get(4),
+    };
     Ok(db::rows(db, sql, &[&ids]).await?.iter().map(|row| (UserId(row.get(0)), recipient(row))).collect())
-}
-
-/// The address for mail about this user's orders; `None` for a disabled or deleted account.
-pub async fn order_email(db: &impl GenericClient, id: UserId) -> Result<Option<String>> {
-    let sql = "SELECT email FROM users WHERE id = $1 AND NOT disabled AND deleted_at IS NULL";
-    Ok(db::row(db, sql, &[&id.0]).await?.and_then(|row| row.get(0)))
 }
 
 /// The verified number for text messages about this user's orders; `None` if the user wants none.

@@ -1,9 +1,12 @@
 //! The outbox in Postgres. A process claims a row for a limited time while it sends it; if the process dies,
 //! another can claim the row after that.
+//!
+//! Invariant: statements that wait for several rows lock them in the order of their ids, so that they cannot deadlock.
 
 use common::UserId;
 use deadpool_postgres::GenericClient;
 use jiff::Timestamp;
+use tokio_postgres::Row;
 use uuid::Uuid;
 
 use super::tokens::Purpose;
@@ -133,14 +136,22 @@ pub async fn enqueue(db: &impl GenericClient, kind: Kind, user: Option<UserId>, 
     Ok(())
 }
 
-pub async fn claim(db: &impl GenericClient, channel: Channel) -> Result<Option<Claimed>> {
+/// Claims up to `limit` due rows, and returns them oldest first.
+pub async fn claim(db: &impl GenericClient, channel: Channel, limit: usize) -> Result<Vec<Claimed>> {
     let sql = "UPDATE mail_outbox SET attempts = attempts + 1, due_at = now() + make_interval(secs => $1)
-               WHERE id = (SELECT id FROM mail_outbox WHERE done_at IS NULL AND due_at <= now() AND channel = $2
-                           ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED)
+               WHERE id = ANY (ARRAY(SELECT id FROM mail_outbox WHERE done_at IS NULL AND due_at <= now() AND channel = $2
+                                     ORDER BY due_at LIMIT $3 FOR UPDATE SKIP LOCKED))
                RETURNING id, kind, user_id, address, language, text, free_order_by, created_at, attempts";
-    let Some(row) = db::row(db, sql, &[&CLAIM_SECS, &channel.as_str()]).await? else { return Ok(None) };
+    let limit = i64::try_from(limit).unwrap_or(i64::MAX);
+    let rows = db::rows(db, sql, &[&CLAIM_SECS, &channel.as_str(), &limit]).await?;
+    let mut claimed: Vec<Claimed> = rows.iter().map(claimed).collect();
+    claimed.sort_by_key(|claimed| claimed.created_at);
+    Ok(claimed)
+}
+
+fn claimed(row: &Row) -> Claimed {
     let kind: &str = row.get("kind");
-    Ok(Some(Claimed {
+    Claimed {
         id: row.get("id"),
         text: row.get("text"),
         kind: Kind::ALL.into_iter().find(|k| k.as_str() == kind),
@@ -150,7 +161,7 @@ pub async fn claim(db: &impl GenericClient, channel: Channel) -> Result<Option<C
         free_order_by: row.get::<_, Option<_>>("free_order_by").map(UserId),
         created_at: row.get("created_at"),
         attempts: u32::try_from(row.get::<_, i32>("attempts")).unwrap_or(1),
-    }))
+    }
 }
 
 /// Adds a text message with a code for the account's number; call it as [`enqueue`].
@@ -170,7 +181,7 @@ pub struct NoticeRow<'a> {
     pub address: &'a str,
     pub language: Option<&'a str>,
     pub text: String,
-    /// The account that placed an order without a price, for limits.
+    /// The account that placed an order without a price, until the limits have counted the mail.
     pub free_order_by: Option<UserId>,
 }
 
@@ -194,11 +205,33 @@ pub async fn enqueue_notices(db: &impl GenericClient, rows: &[NoticeRow<'_>]) ->
     db::run(db, sql, &[&ids, &channels, &kinds, &users, &addresses, &languages, &texts, &orderers]).await
 }
 
-/// Ends the claim for good, and deletes address and text.
-pub async fn finish(db: &impl GenericClient, id: Uuid, outcome: Outcome) -> Result<()> {
-    let sql = "UPDATE mail_outbox SET done_at = now(), outcome = $2, address = NULL, text = NULL
-               WHERE id = $1 AND done_at IS NULL";
-    db::run(db, sql, &[&id, &outcome.as_str()]).await?;
+/// Ends the claims for good, and deletes addresses and texts.
+pub async fn finish(db: &impl GenericClient, finished: &[(Uuid, Outcome)]) -> Result<()> {
+    let sql = "UPDATE mail_outbox SET done_at = now(), outcome = ($2::text[])[array_position($1::uuid[], id)], address = NULL, text = NULL
+               WHERE id = ANY (ARRAY(SELECT id FROM mail_outbox WHERE id = ANY ($1::uuid[]) ORDER BY id FOR UPDATE))
+                 AND outcome IS NULL";
+    let (ids, outcomes): (Vec<Uuid>, Vec<&str>) =
+        finished.iter().map(|(id, outcome)| (*id, outcome.as_str())).unzip();
+    if !ids.is_empty() {
+        db::run(db, sql, &[&ids, &outcomes]).await?;
+    }
+    Ok(())
+}
+
+/// Ends the claims of rows that were not attempted.
+pub async fn release(db: &impl GenericClient, ids: &[Uuid]) -> Result<()> {
+    let sql = "UPDATE mail_outbox SET attempts = attempts - 1, due_at = created_at
+               WHERE id = ANY (ARRAY(SELECT id FROM mail_outbox WHERE id = ANY ($1::uuid[]) ORDER BY id FOR UPDATE))
+                 AND outcome IS NULL";
+    if !ids.is_empty() {
+        db::run(db, sql, &[&ids]).await?;
+    }
+    Ok(())
+}
+
+/// Records that the limits on mails about free orders have counted this one, so that a retry is not counted again.
+pub async fn mark_counted(db: &impl GenericClient, id: Uuid) -> Result<()> {
+    db::run(db, "UPDATE mail_outbox SET free_order_by = NULL WHERE id = $1", &[&id]).await?;
     Ok(())
 }
 
@@ -221,8 +254,9 @@ pub async fn backlog(db: &impl GenericClient, channels: &[Channel]) -> Result<(i
 /// Deletes the mails and tokens of an account that is being deleted.
 pub async fn delete_user(db: &impl GenericClient, user: UserId, address: Option<&str>) -> Result<()> {
     // Requests for a password reset are stored with the address alone.
-    let sql =
-        "DELETE FROM mail_outbox WHERE user_id = $1 OR (done_at IS NULL AND lower(address) = lower($2))";
+    let sql = "DELETE FROM mail_outbox WHERE id = ANY (ARRAY(
+                   SELECT id FROM mail_outbox WHERE user_id = $1 OR (done_at IS NULL AND lower(address) = lower($2))
+                   ORDER BY id FOR UPDATE))";
     db::run(db, sql, &[&user.0, &address]).await?;
     db::run(db, "DELETE FROM mail_tokens WHERE user_id = $1", &[&user.0]).await?;
     Ok(())

@@ -3,7 +3,7 @@
 //! to one of them.
 
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use jiff::{SignedDuration, Timestamp};
 use lettre::message::Mailbox;
@@ -13,7 +13,8 @@ use super::outbox::{self, Channel, Claimed, Kind, Outcome};
 use super::texts::{Text, compose};
 use super::tokens;
 use super::transport::{SendError, Transport, message};
-use crate::accounts::{guests, store};
+use crate::accounts::guests;
+use crate::accounts::store::{self, NoticeRecipient};
 use crate::app::App;
 use crate::fault::Result;
 use crate::message_limits;
@@ -24,6 +25,12 @@ const POLL: Duration = Duration::from_secs(1);
 const LONGEST_PAUSE_SECS: f64 = 600.0;
 const GIVE_UP_AFTER: SignedDuration = SignedDuration::from_hours(72);
 
+/// The most mails about orders that a worker claims with one statement and finishes with another.
+const MAX_BATCH: usize = 64;
+/// A worker begins no further mail of a batch after this time. It bounds the mails that are sent twice after a crash,
+/// and keeps a batch within its claim.
+const BATCH_TIME: Duration = Duration::from_millis(250);
+
 /// Sends mail about accounts and measures the outbox, until `stop` is cancelled.
 pub async fn run(app: App, transport: Option<Arc<Transport>>, stop: CancellationToken) {
     if transport.is_none() {
@@ -31,7 +38,7 @@ pub async fn run(app: App, transport: Option<Arc<Transport>>, stop: Cancellation
     }
     loop {
         if let Some(transport) = &transport {
-            log_failure(drain(&app, transport, Channel::Mail, &stop).await);
+            log_failure(drain(&app, transport, Channel::Mail, 1, &stop).await);
         }
         tokio::select! {
             () = stop.cancelled() => return,
@@ -51,7 +58,7 @@ pub async fn run(app: App, transport: Option<Arc<Transport>>, stop: Cancellation
 /// once. Runs until `stop` is cancelled.
 pub async fn run_orders(app: App, transport: Arc<Transport>, stop: CancellationToken) {
     loop {
-        let drain = || async { log_failure(drain(&app, &transport, Channel::Order, &stop).await) };
+        let drain = || async { log_failure(drain(&app, &transport, Channel::Order, MAX_BATCH, &stop).await) };
         tokio::join!(drain(), drain(), drain(), drain());
         tokio::select! {
             () = stop.cancelled() => return,
@@ -67,35 +74,76 @@ fn log_failure(drained: Result<()>) {
     }
 }
 
-/// Sends all due mails. A temporary failure ends the run, so that a server in trouble is left alone until the
-/// next.
-async fn drain(app: &App, transport: &Transport, channel: Channel, stop: &CancellationToken) -> Result<()> {
+/// Sends all due mails, in batches of at most `max_batch`. A temporary failure ends the run, so that a server in
+/// trouble is left alone until the next.
+async fn drain(
+    app: &App,
+    transport: &Transport,
+    channel: Channel,
+    max_batch: usize,
+    stop: &CancellationToken,
+) -> Result<()> {
+    let mut limit = max_batch;
     while !stop.is_cancelled() {
-        let Some(claimed) = outbox::claim(&app.db().await?, channel).await? else { return Ok(()) };
-        let (id, kind) = (claimed.id, claimed.kind);
-        let label = kind.map_or("unknown", Kind::as_str);
-        let outcome = match attempt(app, transport, &claimed).await? {
-            Ok(outcome) => outcome,
-            Err(SendError::Refused(why)) => {
-                tracing::error!(%id, kind = label, why, "a mail was permanently refused");
-                Outcome::Refused
+        let db = app.db().await?;
+        let batch = outbox::claim(&db, channel, limit).await?;
+        if batch.is_empty() {
+            break;
+        }
+        let users: Vec<_> = batch.iter().filter_map(|claimed| claimed.user).collect();
+        let recipients = store::notice_recipients(&db, &users).await?;
+        drop(db);
+        let (started, mut unsent) = (Instant::now(), batch.iter());
+        let (mut finished, mut stopped_by) = (Vec::new(), None);
+        while stopped_by.is_none()
+            && started.elapsed() < BATCH_TIME
+            && let Some(claimed) = unsent.next()
+        {
+            match send(app, transport, claimed, claimed.user.and_then(|user| recipients.get(&user))).await {
+                Ok(Some(outcome)) => finished.push((claimed.id, outcome)),
+                failed => stopped_by = Some(failed),
             }
-            Err(SendError::Temporary(why)) if age(&claimed) > GIVE_UP_AFTER => {
-                tracing::error!(%id, kind = label, why, "gave up sending a mail");
-                Outcome::GivenUp
-            }
-            Err(SendError::Temporary(why)) => {
-                let attempts = claimed.attempts;
-                tracing::warn!(%id, kind = label, attempts, why, "a mail was not sent; it will be retried");
-                METRICS.mails.with_label_values(&[label, "again"]).inc();
-                outbox::retry_in(&app.db().await?, id, pause_secs(claimed.attempts)).await?;
-                return Ok(());
-            }
-        };
-        outbox::finish(&app.db().await?, id, outcome).await?;
-        METRICS.mails.with_label_values(&[label, outcome.as_str()]).inc();
+        }
+        let db = app.db().await?;
+        outbox::finish(&db, &finished).await?;
+        outbox::release(&db, &unsent.map(|claimed| claimed.id).collect::<Vec<_>>()).await?;
+        if let Some(failed) = stopped_by {
+            return failed.map(drop);
+        }
+        // With a slow server, most of a large batch would only be released again.
+        limit = (finished.len() * 2).clamp(1, max_batch);
     }
     Ok(())
+}
+
+/// Attempts one mail. `None`: it failed, and its retry is scheduled.
+async fn send(
+    app: &App,
+    transport: &Transport,
+    claimed: &Claimed,
+    recipient: Option<&NoticeRecipient>,
+) -> Result<Option<Outcome>> {
+    let (id, label) = (claimed.id, claimed.kind.map_or("unknown", Kind::as_str));
+    let outcome = match attempt(app, transport, claimed, recipient).await? {
+        Ok(outcome) => outcome,
+        Err(SendError::Refused(why)) => {
+            tracing::error!(%id, kind = label, why, "a mail was permanently refused");
+            Outcome::Refused
+        }
+        Err(SendError::Temporary(why)) if age(claimed) > GIVE_UP_AFTER => {
+            tracing::error!(%id, kind = label, why, "gave up sending a mail");
+            Outcome::GivenUp
+        }
+        Err(SendError::Temporary(why)) => {
+            let attempts = claimed.attempts;
+            tracing::warn!(%id, kind = label, attempts, why, "a mail was not sent; it will be retried");
+            METRICS.mails.with_label_values(&[label, "again"]).inc();
+            outbox::retry_in(&app.db().await?, id, pause_secs(attempts)).await?;
+            return Ok(None);
+        }
+    };
+    METRICS.mails.with_label_values(&[label, outcome.as_str()]).inc();
+    Ok(Some(outcome))
 }
 
 pub fn age(claimed: &Claimed) -> SignedDuration {
@@ -113,6 +161,7 @@ async fn attempt(
     app: &App,
     transport: &Transport,
     claimed: &Claimed,
+    recipient: Option<&NoticeRecipient>,
 ) -> Result<std::result::Result<Outcome, SendError>> {
     let Some(kind) = claimed.kind else {
         return Ok(Err(SendError::Temporary("this release does not know the kind".into())));
@@ -150,16 +199,17 @@ async fn attempt(
     let text = match (kind, &claimed.text) {
         (Kind::Notice(notice), Some(body)) => {
             let mut body = body.clone();
-            if let Some(user) = claimed.user {
-                address = store::order_email(&app.db().await?, user).await?.unwrap_or_default();
+            if claimed.user.is_some() {
+                address = recipient.and_then(|recipient| recipient.email.clone()).unwrap_or_default();
             }
-            // A retry was counted before.
-            if let Some(orderer) = claimed.free_order_by.filter(|_| claimed.attempts == 1)
-                && !message_limits::allows_free_order(app, &address, claimed.user, orderer).await?
+            if let Some(orderer) = claimed.free_order_by {
+                if !message_limits::allows_free_order(app, &address, claimed.user, orderer).await? {
+                    return Ok(Ok(Outcome::Dropped));
+                }
+                outbox::mark_counted(&app.db().await?, claimed.id).await?;
+            }
+            if let Some(user) = claimed.user.filter(|_| recipient.is_some_and(|recipient| recipient.is_guest))
             {
-                return Ok(Ok(Outcome::Dropped));
-            }
-            if let Some(user) = claimed.user {
                 guests::add_token(app, claimed.id, user, &address, &mut body).await?;
             }
             let texts = app.texts(language.as_deref());

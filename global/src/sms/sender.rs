@@ -46,7 +46,9 @@ pub async fn run(app: App, provider: Box<dyn Provider>, stop: CancellationToken)
 /// the next.
 async fn drain(app: &App, provider: &dyn Provider, stop: &CancellationToken) -> Result<()> {
     while !stop.is_cancelled() {
-        let Some(claimed) = outbox::claim(&app.db().await?, Channel::Sms).await? else { return Ok(()) };
+        let Some(claimed) = outbox::claim(&app.db().await?, Channel::Sms, 1).await?.pop() else {
+            return Ok(());
+        };
         let id = claimed.id;
         let outcome = match attempt(app, provider, &claimed).await? {
             Ok(outcome) => outcome,
@@ -66,7 +68,7 @@ async fn drain(app: &App, provider: &dyn Provider, stop: &CancellationToken) -> 
                 return Ok(());
             }
         };
-        outbox::finish(&app.db().await?, id, outcome).await?;
+        outbox::finish(&app.db().await?, &[(id, outcome)]).await?;
         METRICS.mails.with_label_values(&["sms", outcome.as_str()]).inc();
     }
     Ok(())

@@ -183,7 +183,8 @@ async fn a_disowned_store_discards_its_commits_and_is_projected_again() {
     whole.entries.extend(rest.entries);
     whole.ballot = ballot(5, 0, 0);
     // The entries are dropped only together with the projected position.
-    let reject = "CREATE FUNCTION reject() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE 'rejected'; END $$;
+    let reject =
+        "CREATE FUNCTION reject() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE 'rejected'; END $$;
                   CREATE TRIGGER reject BEFORE DELETE ON projected FOR EACH ROW EXECUTE FUNCTION reject()";
     client.batch_execute(reject).await.unwrap();
     assert_eq!(store.restore(show, Restore { append: whole.clone(), incarnation: 1 }).await, None);
