@@ -3,7 +3,7 @@
 //!
 //! Invariant: heads are locked in the order of their shows' ids, so that transactions cannot deadlock.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;
 
 use bytes::Bytes;
@@ -11,11 +11,12 @@ use common::ShowId;
 use deadpool_postgres::{ClientWrapper, Object, Pool};
 use jiff::Timestamp;
 use replication::Ballot;
+use tokio_postgres::types::ToSql;
 use tokio_postgres::{Row, Statement};
 use uuid::Uuid;
 
 use super::{Entry, Hash, Head, Mark, Payload};
-use crate::session::guard::{self, StoreMark};
+use crate::session::guard::{PositionReader, StoreMark};
 
 const LOCK: &str = "
 SELECT show_id, promised_epoch, promised_session, promised_attempt,
@@ -59,6 +60,34 @@ UPDATE show_head h
     AS b (show_id, pe, ps, pa, ae, asn, aa, seq, hash, committed, incarnation)
  WHERE h.show_id = b.show_id";
 
+/// Writes the changes of the shows whose heads are as expected, and returns these shows. Postgres locks the heads in the
+/// order of the arrays.
+const EXTEND: &str = "
+WITH won AS (
+    UPDATE show_head h
+       SET accepted_epoch = b.ae, accepted_session = b.asn, accepted_attempt = b.aa,
+           seq = b.seq, hash = b.hash, committed = greatest(h.committed, b.committed)
+      FROM (SELECT unnest($10::uuid[]), unnest($11::bigint[]), unnest($12::bigint[]), unnest($13::bigint[]),
+                   unnest($14::bigint[]), unnest($15::bigint[]), unnest($16::bigint[]), unnest($17::bigint[]),
+                   unnest($18::bytea[]), unnest($19::bigint[]), unnest($20::bigint[]),
+                   unnest($21::bigint[]), unnest($22::bigint[]), unnest($23::bigint[]), unnest($24::bigint[]),
+                   unnest($25::bytea[]))
+        AS b (show_id, pe, ps, pa, ae, asn, aa, seq, hash, committed, incarnation,
+              prev_epoch, prev_session, prev_attempt, prev_seq, prev_hash)
+     WHERE h.show_id = b.show_id AND h.incarnation = b.incarnation
+       AND (h.promised_epoch, h.promised_session, h.promised_attempt) = (b.pe, b.ps, b.pa)
+       AND (h.accepted_epoch, h.accepted_session, h.accepted_attempt, h.seq, h.hash)
+         = (b.prev_epoch, b.prev_session, b.prev_attempt, b.prev_seq, b.prev_hash)
+    RETURNING h.show_id
+), added AS (
+    INSERT INTO show_journal (show_id, seq, epoch, session, attempt, at, format, hash, events)
+    SELECT * FROM (SELECT unnest($1::uuid[]) AS show_id, unnest($2::bigint[]), unnest($3::bigint[]), unnest($4::bigint[]),
+                          unnest($5::bigint[]), unnest($6::timestamptz[]), unnest($7::smallint[]), unnest($8::bytea[]),
+                          unnest($9::bytea[])) e
+     WHERE e.show_id = ANY (ARRAY(SELECT show_id FROM won))
+)
+SELECT show_id FROM won";
+
 /// Makes Postgres find each row by its key, whatever the planner estimates for the arrays: a statement has few shows
 /// compared with the table.
 const SETTINGS: &str = "SET plan_cache_mode = force_generic_plan; SET enable_hashjoin = off;
@@ -85,7 +114,8 @@ pub struct Connection {
     cut: Statement,
     add: Statement,
     heads: Statement,
-    mark: Statement,
+    extend: Statement,
+    position: PositionReader,
 }
 
 /// The changes of one show's journal in a transaction.
@@ -94,6 +124,13 @@ pub struct Change<'a> {
     pub cut_after: Option<u64>,
     pub add: Vec<&'a Entry>,
     pub head: &'a Head,
+}
+
+/// A change that adds entries, or only raises the committed mark. It is valid if the journal ends with `prev`, and the
+/// stored head has the promise and the incarnation of the new one.
+pub struct Extension<'a> {
+    pub prev: &'a Mark,
+    pub change: Change<'a>,
 }
 
 /// The existing heads, and the requested marks. A show with unreadable rows has an error in place of its head.
@@ -114,8 +151,8 @@ impl Connection {
         let (lock, marks) = (client.prepare(LOCK).await?, client.prepare(MARKS).await?);
         let (create, cut) = (client.prepare(CREATE).await?, client.prepare(CUT).await?);
         let (add, heads) = (client.prepare(ADD).await?, client.prepare(HEADS).await?);
-        let mark = guard::prepare(&client).await?;
-        Ok(Self { client: Arc::new(client), lock, marks, create, cut, add, heads, mark })
+        let (extend, position) = (client.prepare(EXTEND).await?, PositionReader::prepare(&client).await?);
+        Ok(Self { client: Arc::new(client), lock, marks, create, cut, add, heads, extend, position })
     }
 
     pub fn is_closed(&self) -> bool {
@@ -137,7 +174,7 @@ impl Connection {
     ) -> Result<Found, tokio_postgres::Error> {
         let (shows, incarnations): (Vec<Uuid>, Vec<i64>) =
             missing.iter().map(|(show, incarnation)| (show.0, incarnation.cast_signed())).unzip();
-        let params: [&(dyn tokio_postgres::types::ToSql + Sync); 2] = [&shows, &incarnations];
+        let params: [&(dyn ToSql + Sync); 2] = [&shows, &incarnations];
         let (created, found) = tokio::join!(self.client.execute(&self.create, &params), self.find(ranges));
         created?;
         found
@@ -150,8 +187,8 @@ impl Connection {
         let of: Vec<Uuid> = wanted.iter().map(|(show, ..)| show.0).collect();
         let firsts: Vec<i64> = wanted.iter().map(|(_, first, _)| first.cast_signed()).collect();
         let lasts: Vec<i64> = wanted.iter().map(|(.., last)| last.cast_signed()).collect();
-        let lock: [&(dyn tokio_postgres::types::ToSql + Sync); 1] = [&shows];
-        let marks: [&(dyn tokio_postgres::types::ToSql + Sync); 3] = [&of, &firsts, &lasts];
+        let lock: [&(dyn ToSql + Sync); 1] = [&shows];
+        let marks: [&(dyn ToSql + Sync); 3] = [&of, &firsts, &lasts];
         let (heads, marks) = tokio::join!(self.client.query(&self.lock, &lock), async {
             if of.is_empty() { Ok(Vec::new()) } else { self.client.query(&self.marks, &marks).await }
         });
@@ -174,6 +211,21 @@ impl Connection {
         Ok(found)
     }
 
+    /// Commits the valid extensions with one statement, and then reads the store's position. Returns their shows. The
+    /// extensions must be in the order of their shows.
+    pub async fn extend(
+        &self,
+        extensions: &[Extension<'_>],
+    ) -> Result<(HashSet<ShowId>, StoreMark), tokio_postgres::Error> {
+        let changes = || extensions.iter().map(|extension| &extension.change);
+        let (entries, heads) = (EntryColumns::of(changes()), HeadColumns::of(changes()));
+        let prev = MarkColumns::of(extensions.iter().map(|extension| extension.prev));
+        let params = [&entries.params()[..], &heads.params(), &prev.params()].concat();
+        let (won, mark) =
+            tokio::join!(biased; self.client.query(&self.extend, &params), self.position.read(&self.client));
+        Ok((won?.iter().map(|row| ShowId(row.get(0))).collect(), mark?))
+    }
+
     /// Writes the changes, commits, and then reads the store's position.
     pub async fn finish(&self, changes: &[Change<'_>]) -> Result<StoreMark, tokio_postgres::Error> {
         let commit = async { self.client.batch_execute("COMMIT").await };
@@ -182,7 +234,7 @@ impl Connection {
             self.write_entries(changes),
             self.write_heads(changes),
             commit,
-            guard::read_again(&self.client, &self.mark)
+            self.position.read(&self.client)
         );
         // After a failed statement COMMIT rolls back, and still reports success. So the statements' errors come first.
         cut?;
@@ -196,59 +248,119 @@ impl Connection {
         let cuts = changes.iter().filter_map(|change| Some((change.show.0, change.cut_after?.cast_signed())));
         let (shows, uptos): (Vec<Uuid>, Vec<i64>) = cuts.unzip();
         if !shows.is_empty() {
-            let params: [&(dyn tokio_postgres::types::ToSql + Sync); 2] = [&shows, &uptos];
+            let params: [&(dyn ToSql + Sync); 2] = [&shows, &uptos];
             self.client.execute(&self.cut, &params).await?;
         }
         Ok(())
     }
 
     async fn write_entries(&self, changes: &[Change<'_>]) -> Result<(), tokio_postgres::Error> {
-        let entries: Vec<&Entry> = changes.iter().flat_map(|change| change.add.iter().copied()).collect();
-        if entries.is_empty() {
-            return Ok(());
+        let entries = EntryColumns::of(changes.iter());
+        if !entries.shows.is_empty() {
+            self.client.execute(&self.add, &entries.params()).await?;
         }
-        let of = |f: fn(&Entry) -> u64| entries.iter().map(|e| f(e).cast_signed()).collect::<Vec<i64>>();
-        let shows: Vec<Uuid> = entries.iter().map(|e| e.payload.show.0).collect();
-        let (seqs, epochs) = (of(|e| e.seq), of(|e| e.ballot.epoch));
-        let (sessions, attempts) = (of(|e| e.ballot.session), of(|e| e.ballot.attempt));
-        let ats: Vec<Timestamp> = entries.iter().map(|e| e.payload.at).collect();
-        let formats: Vec<i16> = entries.iter().map(|e| e.payload.format).collect();
-        let hashes: Vec<&[u8]> = entries.iter().map(|e| e.digest.as_slice()).collect();
-        let events: Vec<&[u8]> = entries.iter().map(|e| e.payload.events.as_ref()).collect();
-        let params: [&(dyn tokio_postgres::types::ToSql + Sync); 9] =
-            [&shows, &seqs, &epochs, &sessions, &attempts, &ats, &formats, &hashes, &events];
-        self.client.execute(&self.add, &params).await?;
         Ok(())
     }
 
     async fn write_heads(&self, changes: &[Change<'_>]) -> Result<(), tokio_postgres::Error> {
-        if changes.is_empty() {
-            return Ok(());
+        if !changes.is_empty() {
+            self.client.execute(&self.heads, &HeadColumns::of(changes.iter()).params()).await?;
         }
-        let of = |f: fn(&Head) -> u64| changes.iter().map(|c| f(c.head).cast_signed()).collect::<Vec<i64>>();
-        let shows: Vec<Uuid> = changes.iter().map(|change| change.show.0).collect();
-        let promised = [of(|h| h.promised.epoch), of(|h| h.promised.session), of(|h| h.promised.attempt)];
-        let accepted =
-            [of(|h| h.last.ballot.epoch), of(|h| h.last.ballot.session), of(|h| h.last.ballot.attempt)];
-        let (seqs, committed) = (of(|h| h.last.seq), of(|h| h.committed));
-        let incarnations = of(|h| h.incarnation);
-        let hashes: Vec<&[u8]> = changes.iter().map(|change| change.head.last.digest.as_slice()).collect();
-        let params: [&(dyn tokio_postgres::types::ToSql + Sync); 11] = [
-            &shows,
-            &promised[0],
-            &promised[1],
-            &promised[2],
-            &accepted[0],
-            &accepted[1],
-            &accepted[2],
-            &seqs,
-            &hashes,
-            &committed,
-            &incarnations,
-        ];
-        self.client.execute(&self.heads, &params).await?;
         Ok(())
     }
+}
+
+type Param<'a> = &'a (dyn ToSql + Sync);
+
+/// The entries of some changes, as one array for each column.
+#[derive(Default)]
+struct EntryColumns<'a> {
+    shows: Vec<Uuid>,
+    marks: MarkColumns<'a>,
+    ats: Vec<Timestamp>,
+    formats: Vec<i16>,
+    events: Vec<&'a [u8]>,
+}
+
+impl<'a> EntryColumns<'a> {
+    fn of(changes: impl Iterator<Item = &'a Change<'a>>) -> Self {
+        let mut columns = Self::default();
+        for entry in changes.flat_map(|change| &change.add) {
+            columns.shows.push(entry.payload.show.0);
+            columns.marks.push(entry.ballot, entry.seq, &entry.digest);
+            columns.ats.push(entry.payload.at);
+            columns.formats.push(entry.payload.format);
+            columns.events.push(&entry.payload.events);
+        }
+        columns
+    }
+
+    fn params(&self) -> [Param<'_>; 9] {
+        let [epochs, sessions, attempts, seqs, hashes] = self.marks.params();
+        [&self.shows, seqs, epochs, sessions, attempts, &self.ats, &self.formats, hashes, &self.events]
+    }
+}
+
+/// The heads of some changes, as one array for each column.
+#[derive(Default)]
+struct HeadColumns<'a> {
+    shows: Vec<Uuid>,
+    promised: [Vec<i64>; 3],
+    last: MarkColumns<'a>,
+    committed: Vec<i64>,
+    incarnations: Vec<i64>,
+}
+
+impl<'a> HeadColumns<'a> {
+    fn of(changes: impl Iterator<Item = &'a Change<'a>>) -> Self {
+        let mut columns = Self::default();
+        for Change { show, head, .. } in changes {
+            columns.shows.push(show.0);
+            push_ballot(&mut columns.promised, head.promised);
+            columns.last.push(head.last.ballot, head.last.seq, &head.last.digest);
+            columns.committed.push(head.committed.cast_signed());
+            columns.incarnations.push(head.incarnation.cast_signed());
+        }
+        columns
+    }
+
+    fn params(&self) -> [Param<'_>; 11] {
+        let [pe, ps, pa] = &self.promised;
+        let [ae, asn, aa, seqs, hashes] = self.last.params();
+        [&self.shows, pe, ps, pa, ae, asn, aa, seqs, hashes, &self.committed, &self.incarnations]
+    }
+}
+
+#[derive(Default)]
+struct MarkColumns<'a> {
+    ballots: [Vec<i64>; 3],
+    seqs: Vec<i64>,
+    hashes: Vec<&'a [u8]>,
+}
+
+impl<'a> MarkColumns<'a> {
+    fn of(marks: impl Iterator<Item = &'a Mark>) -> Self {
+        let mut columns = Self::default();
+        marks.for_each(|mark| columns.push(mark.ballot, mark.seq, &mark.digest));
+        columns
+    }
+
+    fn push(&mut self, ballot: Ballot, seq: u64, hash: &'a Hash) {
+        push_ballot(&mut self.ballots, ballot);
+        self.seqs.push(seq.cast_signed());
+        self.hashes.push(hash.as_slice());
+    }
+
+    fn params(&self) -> [Param<'_>; 5] {
+        let [epochs, sessions, attempts] = &self.ballots;
+        [epochs, sessions, attempts, &self.seqs, &self.hashes]
+    }
+}
+
+fn push_ballot([epochs, sessions, attempts]: &mut [Vec<i64>; 3], ballot: Ballot) {
+    epochs.push(ballot.epoch.cast_signed());
+    sessions.push(ballot.session.cast_signed());
+    attempts.push(ballot.attempt.cast_signed());
 }
 
 fn number(row: &Row, column: &str) -> Option<u64> {

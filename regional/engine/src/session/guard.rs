@@ -38,16 +38,24 @@ pub async fn read(client: &Client) -> Result<StoreMark, tokio_postgres::Error> {
     Ok(mark(&client.query_typed_one(READ, &[]).await?))
 }
 
-/// Prepares the statement for [`read_again`].
-pub(crate) async fn prepare(client: &Client) -> Result<Statement, tokio_postgres::Error> {
-    client.prepare(READ).await
+/// Reads the store's position repeatedly on one connection. System and timeline are read once, because they cannot change
+/// while a connection to a primary stays open, and Postgres reads a file for them.
+#[derive(Clone)]
+pub(crate) struct PositionReader {
+    first: StoreMark,
+    flushed: Statement,
 }
 
-pub(crate) async fn read_again(
-    client: &Client,
-    prepared: &Statement,
-) -> Result<StoreMark, tokio_postgres::Error> {
-    Ok(mark(&client.query_one(prepared, &[]).await?))
+impl PositionReader {
+    pub async fn prepare(client: &Client) -> Result<Self, tokio_postgres::Error> {
+        let flushed = client.prepare("SELECT (pg_current_wal_flush_lsn() - '0/0')::bigint").await?;
+        Ok(Self { first: read(client).await?, flushed })
+    }
+
+    pub async fn read(&self, client: &Client) -> Result<StoreMark, tokio_postgres::Error> {
+        let flushed = client.query_one(&self.flushed, &[]).await?.get::<_, i64>(0).cast_unsigned();
+        Ok(StoreMark { flushed, ..self.first })
+    }
 }
 
 fn mark(row: &Row) -> StoreMark {

@@ -8,8 +8,8 @@ use replication::Strict;
 use replication::replica::{Replica, Standing, Write};
 
 use super::Work;
-use crate::journal::statements::{Change, Found, Range};
-use crate::replica_store::{Answer, Entry, Head, Mark, Reply, Request};
+use crate::journal::statements::{Change, Extension, Found, Range};
+use crate::replica_store::{Answer, Append, Entry, Head, Mark, Reply, Request};
 
 /// The state of one show within the transaction.
 pub struct ShowTransaction {
@@ -57,6 +57,70 @@ pub fn working(found: Found, standings: &HashMap<ShowId, Standing>) -> HashMap<S
         shows.insert(*show, ShowTransaction { standing, head, held, cut_after, add, is_changed: false });
     }
     shows
+}
+
+/// The requests of one show, executed on the head that they expect instead of the stored one: a head that ends where the
+/// first request begins, and has promised its ballot. That holds whenever a replica keeps up with its leader.
+pub struct Assumed {
+    prev: Mark,
+    transaction: ShowTransaction,
+}
+
+/// Executes the requests of the shows that have only appends of one ballot, each directly after the one before. Returns
+/// these shows and a reply for each request; it is valid if the show's [`Assumed::extension`] is.
+pub fn assume<'a>(
+    works: impl Iterator<Item = (ShowId, &'a Work)>,
+    standing: impl Fn(ShowId) -> Standing,
+) -> (BTreeMap<ShowId, Assumed>, Vec<Option<Reply>>) {
+    let (mut shows, mut others) = (BTreeMap::new(), Vec::new());
+    let replies = works.map(|(show, work)| {
+        let reply = match work {
+            Work::Request(Request::Append(append)) => {
+                shows.entry(show).or_insert_with(|| Assumed::before(append, standing(show))).handle(append)
+            }
+            _ => None,
+        };
+        if reply.is_none() {
+            others.push(show);
+        }
+        reply
+    });
+    let replies = replies.collect();
+    for show in others {
+        shows.remove(&show);
+    }
+    (shows, replies)
+}
+
+impl Assumed {
+    fn before(append: &Append, standing: Standing) -> Self {
+        let (prev, incarnation) = (append.prev.clone(), standing.incarnation);
+        // The rules need the stored committed mark only to drop entries, and the statement never lowers it.
+        let head = Head { incarnation, promised: append.ballot, last: prev.clone(), committed: 0 };
+        let (held, add) = (BTreeMap::from([(prev.seq, prev.clone())]), BTreeMap::new());
+        Self {
+            prev,
+            transaction: ShowTransaction { standing, head, held, cut_after: None, add, is_changed: false },
+        }
+    }
+
+    fn handle(&mut self, append: &Append) -> Option<Reply> {
+        let head = &self.transaction.head;
+        if append.ballot != head.promised || append.prev != head.last {
+            return None;
+        }
+        let reply = self.transaction.handle(Work::Request(Request::Append(append.clone())));
+        matches!(reply.answer, Answer::Appended { .. }).then_some(reply)
+    }
+
+    /// Also for requests that change nothing, because only the statement verifies the assumption.
+    pub fn extension(&self, show: ShowId) -> Extension<'_> {
+        let ShowTransaction { add, head, .. } = &self.transaction;
+        Extension {
+            prev: &self.prev,
+            change: Change { show, cut_after: None, add: add.values().collect(), head },
+        }
+    }
 }
 
 impl ShowTransaction {

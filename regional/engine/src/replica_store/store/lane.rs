@@ -1,6 +1,7 @@
-//! A lane: a task that executes the waiting requests of many shows in one transaction.
+//! A lane: a task that executes the waiting requests of many shows together. Appends that continue their journals take
+//! one statement; all other requests take a transaction that reads the heads first.
 
-use std::collections::{HashMap, VecDeque};
+use std::collections::{BTreeMap, HashMap, VecDeque};
 use std::time::Duration;
 
 use common::ShowId;
@@ -8,11 +9,12 @@ use replication::Unable;
 use replication::replica::Standing;
 use tokio::sync::{OwnedSemaphorePermit, mpsc, oneshot};
 
-use super::batch;
+use super::batch::{self, Assumed};
 use super::{Deps, MarkedReply, Work};
-use crate::journal::statements::{Change, Connection};
+use crate::journal::statements::{Change, Connection, Extension};
 use crate::journal::{Journal, surely_rolled_back};
 use crate::replica_store::{Answer, Reply};
+use crate::session::guard::StoreMark;
 
 /// The limits of one transaction: the number of requests, and the bytes of their entries.
 const MAX_BATCH: usize = 512;
@@ -45,6 +47,15 @@ enum Outcome {
     Doubtful(u64, MarkedReply),
     /// The show's rows are unreadable.
     Unreadable,
+    /// The request was not executed, because the head is not the assumed one.
+    Deferred,
+}
+
+/// How a batch is executed.
+enum Plan {
+    /// With one statement, on assumed heads; contains the reply to each request.
+    Extend(BTreeMap<ShowId, Assumed>, Vec<Option<Reply>>),
+    ReadHeads,
 }
 
 #[derive(Debug, thiserror::Error)]
@@ -84,11 +95,17 @@ impl Lane {
         }
     }
 
-    async fn execute_all(&mut self, batch: Vec<PendingRequest>) {
-        let Err(failed) = self.transact(batch).await else { return };
-        let Some(batch) = failed else { return };
-        // Postgres rejected the transaction, most likely because of one show's rows. Retries each show alone, so that
-        // the others succeed.
+    async fn execute_all(&mut self, mut batch: Vec<PendingRequest>) {
+        let works = batch.iter().map(|waiting| (waiting.show, &waiting.work));
+        let (assumed, replies) = batch::assume(works, |show| self.deps.standings.standing(show));
+        if !assumed.is_empty() {
+            batch = self.transact(batch, Plan::Extend(assumed, replies)).await;
+        }
+        if !batch.is_empty() {
+            batch = self.transact(batch, Plan::ReadHeads).await;
+        }
+        // If requests are left, Postgres rejected the transaction, most likely because of one show's rows. Retries each
+        // show alone, so that the others succeed.
         let mut shows: Vec<(ShowId, Vec<PendingRequest>)> = Vec::new();
         for waiting in batch {
             match shows.iter_mut().find(|(show, _)| *show == waiting.show) {
@@ -98,21 +115,27 @@ impl Lane {
         }
         if shows.len() > 1 {
             for (_, of_show) in shows {
-                let _ = self.transact(of_show).await;
+                self.transact(of_show, Plan::ReadHeads).await;
             }
         }
     }
 
-    /// Executes and answers a batch. The error contains the batch if the transaction certainly did not commit.
-    async fn transact(&mut self, batch: Vec<PendingRequest>) -> Result<(), Option<Vec<PendingRequest>>> {
+    /// Executes and answers a batch. Returns the requests that were certainly not executed.
+    async fn transact(&mut self, batch: Vec<PendingRequest>, plan: Plan) -> Vec<PendingRequest> {
         let timer = self.deps.metrics.transaction_seconds.start_timer();
-        let done = tokio::time::timeout(DEADLINE, self.attempt(&batch)).await;
+        let attempt = async {
+            let connection = self.connect().await.map_err(|error| Failure::NotDone(format!("{error:#}")))?;
+            match plan {
+                Plan::Extend(assumed, replies) => self.extend(&connection, &batch, &assumed, replies).await,
+                Plan::ReadHeads => self.read_and_write(&connection, &batch).await,
+            }
+        };
+        let done = tokio::time::timeout(DEADLINE, attempt).await;
         timer.observe_duration();
         let done = done.unwrap_or_else(|_| Err(Failure::Unknown("no answer in time".into())));
         match done {
             Ok(marked) => {
-                self.deps.metrics.transactions("done");
-                self.deps.metrics.transaction_requests.observe(batch.len() as f64);
+                let (requests, mut deferred) = (batch.len(), Vec::new());
                 for (waiting, outcome) in batch.into_iter().zip(marked) {
                     match outcome {
                         Outcome::Reply(marked) => send_reply(&self.deps, waiting, marked),
@@ -121,9 +144,12 @@ impl Lane {
                             tokio::spawn(retry_if_new(deps, own, waiting, incarnation, marked));
                         }
                         Outcome::Unreadable => {}
+                        Outcome::Deferred => deferred.push(waiting),
                     }
                 }
-                Ok(())
+                self.deps.metrics.transactions("done");
+                self.deps.metrics.transaction_requests.observe((requests - deferred.len()) as f64);
+                deferred
             }
             Err(failure) => {
                 tracing::warn!(%failure, requests = batch.len(), "replicas cannot answer requests");
@@ -131,18 +157,48 @@ impl Lane {
                 self.connection = None;
                 if matches!(failure, Failure::NotDone(_)) {
                     self.deps.metrics.transactions("failed");
-                    return Err(Some(batch));
+                    return batch;
                 }
                 self.deps.metrics.transactions("unknown");
-                Err(None)
+                Vec::new()
             }
         }
     }
 
+    /// Returns the outcomes in the order of the requests.
+    async fn extend(
+        &self,
+        connection: &Connection,
+        batch: &[PendingRequest],
+        assumed: &BTreeMap<ShowId, Assumed>,
+        replies: Vec<Option<Reply>>,
+    ) -> Result<Vec<Outcome>, Failure> {
+        let extensions: Vec<Extension<'_>> = assumed.iter().map(|(show, of)| of.extension(*show)).collect();
+        let (won, mark) = connection.extend(&extensions).await?;
+        self.committed(mark, won.iter().copied())?;
+        let outcome = |(reply, waiting): (Option<Reply>, &PendingRequest)| match reply {
+            Some(reply) if won.contains(&waiting.show) => Outcome::Reply(MarkedReply { reply, mark }),
+            _ => Outcome::Deferred,
+        };
+        Ok(replies.into_iter().zip(batch).map(outcome).collect())
+    }
+
+    /// Records a commit. Fails if its answers must not be sent.
+    fn committed(&self, mark: StoreMark, changed: impl Iterator<Item = ShowId>) -> Result<(), Failure> {
+        self.deps.guard.record_position(mark);
+        self.deps.commits.notify(changed);
+        match self.deps.guard.lost() {
+            Some(_) => Err(Failure::Unknown("the store went back in time".into())),
+            None => Ok(()),
+        }
+    }
+
     /// Executes one transaction. Returns the outcomes in the order of the requests.
-    async fn attempt(&mut self, batch: &[PendingRequest]) -> Result<Vec<Outcome>, Failure> {
-        let not_done = |error: anyhow::Error| Failure::NotDone(format!("{error:#}"));
-        let connection = self.connect().await.map_err(not_done)?;
+    async fn read_and_write(
+        &self,
+        connection: &Connection,
+        batch: &[PendingRequest],
+    ) -> Result<Vec<Outcome>, Failure> {
         let ranges = batch::ranges(batch.iter().map(|waiting| (waiting.show, &waiting.work)));
         // Read before the rows. If the replica is restored in between, its head has a newer incarnation than the
         // standing, and the request is answered with `Unable::Recovering`.
@@ -162,11 +218,7 @@ impl Lane {
         }
         let changes: Vec<Change<'_>> = shows.iter().filter_map(|(show, of)| of.change(*show)).collect();
         let mark = connection.finish(&changes).await?;
-        self.deps.guard.record_position(mark);
-        self.deps.commits.notify(changes.iter().map(|change| change.show));
-        if self.deps.guard.lost().is_some() {
-            return Err(Failure::Unknown("the store went back in time".into()));
-        }
+        self.committed(mark, changes.iter().map(|change| change.show))?;
         let outcome =
             |(reply, waiting): (Option<Reply>, &PendingRequest)| match (reply, doubtful.get(&waiting.show)) {
                 (Some(reply), Some(incarnation)) => {

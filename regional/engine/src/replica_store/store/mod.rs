@@ -1,5 +1,6 @@
 //! A region's replicas in its Postgres. One transaction executes the requests of many shows: it locks their heads,
-//! reads the marks that the requests refer to, applies the pure rules, writes and commits.
+//! reads the marks that the requests refer to, applies the pure rules, writes and commits. For appends that continue a
+//! journal it assumes the head instead, and writes with a compare-and-set.
 //!
 //! Invariants: requests are answered only after the commit; if it failed or its outcome is unknown, there is no answer
 //! and the leader repeats the request (R3, R8). Unreadable rows fail only their own show.
