@@ -30,6 +30,10 @@ const MAX_BATCH: usize = 256;
 /// make the batches smaller.
 const OVERLAP: usize = 2;
 
+/// A further statement is sent only for this many bytes of entries. Postgres needs as long to begin and commit a statement
+/// as to write ten small entries, so those wait for the statement in flight.
+const OVERLAP_BYTES: usize = 8 << 10;
+
 /// The timeout of a statement, after which its outcome is unknown.
 const DEADLINE: Duration = Duration::from_secs(5);
 
@@ -150,14 +154,15 @@ impl Lane {
                 // Polls the statements in flight first, so that each is sent before the next one is built.
                 biased;
                 Some(written) = under_way.next(), if !under_way.is_empty() => self.answer(written),
-                count = receiver.recv_many(&mut arrived, MAX_BATCH), if self.queue.is_empty() => {
+                count = receiver.recv_many(&mut arrived, MAX_BATCH), if self.queue.len() < MAX_BATCH => {
                     if count == 0 {
                         break;
                     }
                     self.queue.extend(arrived.drain(..));
                 }
-                () = std::future::ready(()), if !self.queue.is_empty() && under_way.len() < OVERLAP => {
-                    // Adds the entries that arrived meanwhile.
+                () = std::future::ready(()), if self.is_ready(under_way.len()) => {
+                    // Lets the leaders that can run add their entries.
+                    tokio::task::yield_now().await;
                     while self.queue.len() < MAX_BATCH && let Ok(waiting) = receiver.try_recv() {
                         self.queue.push_back(waiting);
                     }
@@ -176,6 +181,12 @@ impl Lane {
         while let Some(written) = under_way.next().await {
             self.answer(written);
         }
+    }
+
+    /// Whether to send a statement, while `in_flight` others have no outcome.
+    fn is_ready(&self, in_flight: usize) -> bool {
+        let bytes = || self.queue.iter().map(|waiting| waiting.entry.payload.events.len()).sum::<usize>();
+        !self.queue.is_empty() && (in_flight == 0 || in_flight < OVERLAP && bytes() >= OVERLAP_BYTES)
     }
 
     /// Takes at most one entry per show: the entry after it must go into a later statement.

@@ -36,6 +36,8 @@ const UNSETTLED: Duration = Duration::from_secs(4);
 const OWN_PAUSE: Duration = Duration::from_millis(200);
 /// The pause before requests that are to prove the leadership are repeated.
 const REPEAT_MS: u64 = 500;
+/// Ticks are delayed to multiples of this time, so that the committed marks of many shows share messages and commits.
+const TICK_GRID_MS: u64 = 25;
 /// The maximum number of concurrent requests to the local store, in addition to entries.
 const MAX_LOCAL_REQUESTS: usize = 4;
 
@@ -228,7 +230,7 @@ impl Leadership {
         }
         let peers = &self.leaders.0.deps.peers;
         let due = self.leader.next_tick(|region| peers.is_reachable(region))?;
-        Some(self.backoff.delay(self.replicated(), due))
+        Some(self.backoff.delay(self.replicated(), due).next_multiple_of(TICK_GRID_MS))
     }
 
     fn replicated(&self) -> Replicated {

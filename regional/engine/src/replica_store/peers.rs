@@ -465,6 +465,8 @@ async fn send_on(
                 None => return Ended::Closed,
             },
         };
+        // Lets the leaders that can run add their requests.
+        tokio::task::yield_now().await;
         let (mut bytes, mut parts) = (0, Vec::new());
         let mut next = Some(first);
         while let Some((show, request)) = next {

@@ -266,7 +266,8 @@ impl Exchange {
                 Some(marked) = pending.next(), if !pending.is_empty() => {
                     let mut answers = Answers::default();
                     answers.add(marked);
-                    // Adds the other answers that are ready.
+                    // Adds the other answers of the same commit.
+                    tokio::task::yield_now().await;
                     while !answers.is_full() && let Some(Some(marked)) = pending.next().now_or_never() {
                         answers.add(marked);
                     }

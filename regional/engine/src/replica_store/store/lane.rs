@@ -85,6 +85,8 @@ impl Lane {
                 return;
             }
             queue.extend(arrived.drain(..));
+            // Lets the tasks that can run add their requests.
+            tokio::task::yield_now().await;
             while queue.len() < MAX_BATCH
                 && let Ok(waiting) = receiver.try_recv()
             {
