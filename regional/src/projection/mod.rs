@@ -3,7 +3,8 @@
 //! that it missed, so it does the same after a crash as at any other time.
 //!
 //! Selling has priority: after each pass the projector pauses for several times the pass's duration, so that under
-//! load it makes few and large passes. A request for a list ends the pause.
+//! load it makes few and large passes. Passes for nothing but sales are at least a quarter of a second apart, so that most
+//! purchases are written once, in their final state. A request for a list ends the pause.
 //!
 //! Invariant: a read model is the fold of the committed journal up to `projected.seq`. The tables can be emptied and
 //! are then rebuilt.
@@ -40,6 +41,9 @@ const SWEEP: Duration = Duration::from_secs(5);
 /// The pause after a pass is this many times the pass's duration, but at most `LONGEST_PAUSE`.
 const PAUSE_FACTOR: u32 = 4;
 const LONGEST_PAUSE: Duration = Duration::from_millis(400);
+
+/// The least time between the starts of two passes, if only sales wait.
+const SALES_PERIOD: Duration = Duration::from_millis(250);
 
 /// The maximum number of rows in one transaction, and of shows that one sweep returns.
 const MOST_ROWS: usize = 20_000;
@@ -112,7 +116,7 @@ impl Projector {
             let pause = (started.elapsed() * PAUSE_FACTOR).min(LONGEST_PAUSE);
             tokio::select! {
                 () = stop.cancelled() => return,
-                () = self.queue.pause(pause) => {}
+                () = self.queue.pause(pause, started + SALES_PERIOD) => {}
             }
         }
     }

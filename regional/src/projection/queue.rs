@@ -28,6 +28,8 @@ struct Shared {
     wake: Notify,
     /// Ends the pause between two passes, because a request is waiting.
     hurry: Notify,
+    /// Ends the longer pause for sales, because another change is queued.
+    other_change: Notify,
     /// Whether the next pass must start without a pause.
     awaited: AtomicBool,
     /// The number of passes over the queue: (started, finished).
@@ -86,6 +88,7 @@ impl ProjectionQueue {
             queue: Mutex::default(),
             wake: Notify::new(),
             hurry: Notify::new(),
+            other_change: Notify::new(),
             awaited: AtomicBool::new(false),
             passes: watch::Sender::new((0, 0)),
             unwritten: Mutex::default(),
@@ -160,6 +163,7 @@ impl ProjectionQueue {
     }
 
     fn put(&self, show: ShowId, newer: Pending) {
+        let is_sale = newer.span.as_ref().is_some_and(|span| !span.touched.facts);
         match self.queue().entry(show) {
             std::collections::hash_map::Entry::Occupied(mut there) => there.get_mut().follow(newer),
             std::collections::hash_map::Entry::Vacant(place) => {
@@ -167,6 +171,9 @@ impl ProjectionQueue {
             }
         }
         self.0.wake.notify_one();
+        if !is_sale {
+            self.0.other_change.notify_one();
+        }
     }
 
     pub(super) fn shows(&self) -> Vec<ShowId> {
@@ -184,10 +191,17 @@ impl ProjectionQueue {
         self.0.wake.notified().await;
     }
 
-    /// Pauses, unless a request is waiting.
-    pub(super) async fn pause(&self, time: Duration) {
+    /// Pauses for `time`, and then until `for_sales` unless another change is queued. A waiting request ends the pause.
+    pub(super) async fn pause(&self, time: Duration, for_sales: Instant) {
+        let pause = async {
+            tokio::time::sleep(time).await;
+            let _ = tokio::time::timeout_at(for_sales.into(), self.0.other_change.notified()).await;
+        };
         if !self.0.awaited.swap(false, Ordering::Relaxed) {
-            let _ = tokio::time::timeout(time, self.0.hurry.notified()).await;
+            tokio::select! {
+                () = pause => {}
+                () = self.0.hurry.notified() => {}
+            }
         }
     }
 
@@ -316,6 +330,20 @@ fn mark<K: Ord>(touched: &mut BTreeMap<K, bool>, id: K, began: bool) {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[tokio::test]
+    async fn only_sales_wait_for_the_longer_pause() {
+        let (queue, show) = (ProjectionQueue::default(), ShowId::new(&"eu".parse().unwrap()));
+        let pause = || queue.pause(Duration::ZERO, Instant::now() + Duration::from_secs(3_600));
+        queue.committed(show, 1, &[]);
+        assert!(tokio::time::timeout(Duration::from_millis(20), pause()).await.is_err());
+        let ended = async {
+            tokio::join!(pause(), queue.caught_up());
+            queue.add(show);
+            pause().await;
+        };
+        tokio::time::timeout(Duration::from_secs(60), ended).await.unwrap();
+    }
 
     #[test]
     fn the_lag_counts_from_a_commit_until_it_is_written() {
