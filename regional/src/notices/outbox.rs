@@ -7,10 +7,17 @@ use uuid::Uuid;
 
 use super::{MAX_AGE, Notice, Recipient};
 
+/// Postgres has no arrays of arrays with different lengths, so each list of seats is sent as text.
 const PUT: &str = "
 INSERT INTO notice_outbox (id, at, customer, contact, kind, reservation, reference, title, starts_at, was_starts_at,
                            cinema, seats, was_seats, free_order_by, total, trace)
-VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16) ON CONFLICT (id) DO NOTHING";
+SELECT id, at, customer, contact, kind, reservation, reference, title, starts_at, was_starts_at, cinema,
+       seats::text[], was_seats::text[], free_order_by, total, trace
+  FROM unnest($1::uuid[], $2::timestamptz[], $3::uuid[], $4::text[], $5::text[], $6::text[], $7::text[], $8::text[],
+              $9::text[], $10::text[], $11::text[], $12::text[], $13::text[], $14::uuid[], $15::text[], $16::text[])
+    AS b (id, at, customer, contact, kind, reservation, reference, title, starts_at, was_starts_at, cinema, seats,
+          was_seats, free_order_by, total, trace)
+    ON CONFLICT (id) DO NOTHING";
 
 /// Writes the notices that are not too old, in the caller's transaction.
 pub async fn put(client: &impl GenericClient, notices: &[Notice]) -> Result<(), tokio_postgres::Error> {
@@ -20,37 +27,44 @@ pub async fn put(client: &impl GenericClient, notices: &[Notice]) -> Result<(), 
     if recent.is_empty() {
         return Ok(());
     }
-    let statement = client.prepare_cached(PUT).await?;
-    let rows = recent.into_iter().map(async |notice| {
-        let (customer, contact) = match &notice.recipient {
-            Recipient::Customer(customer) => (Some(customer.0), None),
-            Recipient::Guest(contact) => (None, Some(contact.to_string())),
-        };
-        let reservation = notice.reservation.to_string();
-        let free_order_by = notice.free_order_by.map(|account| account.0);
-        let params: [&(dyn ToSql + Sync); 16] = [
-            &notice.id,
-            &notice.at,
-            &customer,
-            &contact,
-            &notice.kind,
-            &reservation,
-            &notice.reference,
-            &notice.title,
-            &notice.starts_at,
-            &notice.was_starts_at,
-            &notice.cinema,
-            &notice.seats,
-            &notice.was_seats,
-            &free_order_by,
-            &notice.total,
-            &notice.trace,
-        ];
-        client.execute(&statement, &params).await
-    });
-    // The inserts are pipelined: all of them take one round trip.
-    futures::future::try_join_all(rows).await?;
+    let customer = |notice: &Notice| match &notice.recipient {
+        Recipient::Customer(customer) => Some(customer.0),
+        Recipient::Guest(_) => None,
+    };
+    let contact = |notice: &Notice| match &notice.recipient {
+        Recipient::Customer(_) => None,
+        Recipient::Guest(contact) => Some(contact.to_string()),
+    };
+    let params: [&(dyn ToSql + Sync); 16] = [
+        &column(&recent, |notice| notice.id),
+        &column(&recent, |notice| notice.at),
+        &column(&recent, customer),
+        &column(&recent, contact),
+        &column(&recent, |notice| notice.kind),
+        &column(&recent, |notice| notice.reservation.to_string()),
+        &column(&recent, |notice| &notice.reference),
+        &column(&recent, |notice| &notice.title),
+        &column(&recent, |notice| &notice.starts_at),
+        &column(&recent, |notice| &notice.was_starts_at),
+        &column(&recent, |notice| &notice.cinema),
+        &column(&recent, |notice| array_literal(&notice.seats)),
+        &column(&recent, |notice| array_literal(&notice.was_seats)),
+        &column(&recent, |notice| notice.free_order_by.map(|account| account.0)),
+        &column(&recent, |notice| &notice.total),
+        &column(&recent, |notice| &notice.trace),
+    ];
+    client.execute(&client.prepare_cached(PUT).await?, &params).await?;
     Ok(())
+}
+
+fn column<'a, T>(notices: &[&'a Notice], value: impl Fn(&'a Notice) -> T) -> Vec<T> {
+    notices.iter().copied().map(value).collect()
+}
+
+/// <https://www.postgresql.org/docs/15/arrays.html#ARRAYS-IO>
+fn array_literal(items: &[String]) -> String {
+    let quoted = |item: &String| format!("\"{}\"", item.replace('\\', "\\\\").replace('"', "\\\""));
+    format!("{{{}}}", items.iter().map(quoted).collect::<Vec<_>>().join(","))
 }
 
 pub(super) async fn waiting(

@@ -219,12 +219,15 @@ async fn old_and_duplicate_notices_are_not_written() {
     stage.buy(UserId::new(), &["A3"]);
     let mut notice = derive_notices(&stage, true).remove(0);
     notice.at = Timestamp::now();
+    notice.seats = ["Loge, \"links\" 1", "{\\}", "NULL", "か1"].map(str::to_owned).into();
     let old = Notice { id: Uuid::now_v7(), at: notice.at - MAX_AGE, ..notice.clone() };
     for _ in 0..2 {
         put(&client, &[notice.clone(), old.clone()]).await.unwrap();
     }
     let waiting = outbox::waiting(&client, 10).await.unwrap();
     assert_eq!(waiting.iter().map(|row| row.get::<_, Uuid>("id")).collect::<Vec<_>>(), [notice.id]);
+    let seats = ["seats", "was_seats"].map(|column| waiting[0].get::<_, Vec<String>>(column));
+    assert_eq!(seats, [notice.seats, Vec::new()]);
     client.execute("UPDATE notice_outbox SET at = at - interval '73 hours'", &[]).await.unwrap();
     outbox::delete_old(&client).await.unwrap();
     assert!(outbox::waiting(&client, 10).await.unwrap().is_empty());

@@ -6,6 +6,7 @@
 //! Invariant: an event results only from the provider's response about that one payment ([`saga::settle_after_hint`]).
 //! The provider's list of changes is only a reason to query it.
 
+use std::collections::HashSet;
 use std::time::Duration;
 
 use common::{Money, PaymentId, ShowId};
@@ -13,6 +14,7 @@ use engine::leaders::LeaderError;
 use jiff::{SignedDuration, Timestamp};
 use show::steps::ChargeStatus;
 use show::{Payment, PaymentStatus, Show, WithId};
+use tokio_postgres::Row;
 use tokio_util::sync::CancellationToken;
 
 use super::provider::{ListedCharge, Target};
@@ -145,14 +147,15 @@ impl ProviderComparison {
         let own: Vec<Vec<u8>> = moved.iter().map(|(id, _)| id.own().to_vec()).collect();
         let client = self.app.pool.get().await?;
         let rows = client.query(&client.prepare_cached(KNOWN).await?, &[&shows, &own]).await?;
+        let is_settled =
+            |row: &&Row| matches!(row.get("status"), "completed" | "refunded" | "partially_refunded");
+        let settled: HashSet<(ShowId, &[u8], i64, i64)> = rows
+            .iter()
+            .filter(is_settled)
+            .map(|row| (ShowId(row.get("show_id")), row.get("own"), row.get("amount"), row.get("refunded")))
+            .collect();
         let in_order = |(id, listed): &(PaymentId, &ListedCharge)| {
-            rows.iter().any(|row| {
-                let is_it = ShowId(row.get("show_id")) == id.show() && row.get::<_, &[u8]>("own") == id.own();
-                let status: &str = row.get("status");
-                let settled = matches!(status, "completed" | "refunded" | "partially_refunded");
-                let sums: [i64; 2] = [row.get("amount"), row.get("refunded")];
-                is_it && settled && sums == [listed.amount, listed.refunded]
-            })
+            settled.contains(&(id.show(), &id.own()[..], listed.amount, listed.refunded))
         };
         Ok(moved.into_iter().filter(|charge| charge.1.is_disputed || !in_order(charge)).collect())
     }

@@ -206,7 +206,8 @@ impl Journal {
     /// The number of the last committed entry. `None`: this store has no journal of the show.
     pub async fn committed(&self, show: ShowId) -> Result<Option<u64>, JournalError> {
         let client = self.pool.get().await?;
-        let row = client.query_opt("SELECT committed FROM show_head WHERE show_id = $1", &[&show.0]).await?;
+        let select = client.prepare_cached("SELECT committed FROM show_head WHERE show_id = $1").await?;
+        let row = client.query_opt(&select, &[&show.0]).await?;
         Ok(row.map(|row| number(&row, "committed")))
     }
 
