@@ -42,6 +42,14 @@ pub enum Command {
         listen: SocketAddr,
         folder: PathBuf,
     },
+    /// Forward requests with the bare HTTP library
+    #[command(hide = true)]
+    BareProxy {
+        #[arg(long, value_name = "ADDRESS")]
+        listen: SocketAddr,
+        #[arg(long, value_name = "ADDRESS")]
+        upstream: SocketAddr,
+    },
     /// Run all benchmarks on a new platform, in a folder that is deleted afterwards
     All {
         /// Folder for figures and plots

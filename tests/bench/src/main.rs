@@ -34,6 +34,7 @@ async fn main() -> anyhow::Result<()> {
             services::serve(Some(&config), |c: &regional::Config| c.log_format, designs::serve_naive).await
         }
         Command::BareServer { listen, folder } => bench::http::bare::serve(listen, &folder).await,
+        Command::BareProxy { listen, upstream } => bench::http::bare_proxy::serve(listen, upstream).await,
         Command::All { out, short, rounds, only } => all(&out, short, rounds as usize, &only).await,
         Command::OnSale { people, seconds } => on_sale(people, seconds).await,
         Command::Show { what } => show(what).await,

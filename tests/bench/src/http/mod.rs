@@ -2,6 +2,7 @@
 //! that is compared.
 
 pub mod bare;
+pub mod bare_proxy;
 pub mod booking;
 pub(super) mod children;
 mod connection;
