@@ -181,6 +181,38 @@ async fn a_failed_refund_is_owed_until_staff_refund_manually() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn a_stray_charge_is_either_owed_or_refunded_by_the_provider() {
+    let office = BoxOffice::open().await;
+    let stop = CancellationToken::new();
+    office.region.project(&stop);
+    let (app, employee) = (&office.region.app, office.sign_in("employee"));
+    let (amount, until) =
+        (Money::new(700, "EUR".parse().unwrap()), Timestamp::now() + SignedDuration::from_hours(1));
+    let mut comparison = ProviderComparison::new(app.clone());
+
+    // The refund fails, and the provider refunds the charge later.
+    office.provider.capture(PaymentId::new(office.show, Timestamp::now(), 7), amount);
+    office.provider.refunds_end_as(Refunded::Failed("balance_insufficient".into()));
+    comparison.pass(until).await.unwrap();
+    owed(&employee, 1).await;
+    office.provider.change_refunds(&Refunded::Done);
+    comparison.pass(until).await.unwrap();
+    owed(&employee, 0).await;
+
+    // The provider has rejected a refund without recording it, and would accept it now.
+    let rejected = PaymentId::new(office.show, Timestamp::now(), 8);
+    office.provider.capture(rejected, amount);
+    super::stray::add_stray(app, rejected, amount, "rejected").await.unwrap();
+    office.provider.refunds_end_as(Refunded::Done);
+    comparison.pass(until).await.unwrap();
+    let path = format!("/v1/payments/{rejected}/manual-refunds");
+    assert_eq!(employee.send("POST", &path, "1", json!({ "reason": "in cash" })).await.status, 201);
+    comparison.pass(until).await.unwrap();
+    assert_eq!(office.provider.totals(), (1_400, 700));
+    stop.cancel();
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn a_refund_that_the_bank_returns_later_is_owed() {
     let office = BoxOffice::open().await;
     let customer = office.sign_in("customer");

@@ -201,9 +201,18 @@ impl ProviderComparison {
                 handle.prove_current().await?;
                 found.stray += 1;
                 let amount = listed.amount.saturating_sub(listed.refunded);
+                // Staff may return listed money at any time, so another refund could pay the customer twice.
+                if stray::update_stray(&self.app, id, amount).await.map_err(SettlementError::Database)? {
+                    return Ok(());
+                }
                 tracing::error!(payment = %id, amount, "the provider has a payment that no journal contains; refunding it");
                 let target = Target { id, reference: listed.reference.as_deref() };
                 saga::refund_unknown_payment(&self.app, target, amount).await
+            }
+            // The provider has refunded the whole charge, so staff must not return it again.
+            (Verdict::Equal, None) => {
+                let nothing = Money::new(0, listed.currency);
+                stray::add_stray(&self.app, id, nothing, "").await.map_err(SettlementError::Database)
             }
             (Verdict::Differs, Some(payment)) => {
                 handle.prove_current().await?;

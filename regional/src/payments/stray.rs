@@ -29,3 +29,14 @@ pub(super) async fn add_stray(
     client.execute(ADD_STRAY, &[&show, &own, &home.as_str(), &amount.amount, &currency, &reason]).await?;
     Ok(())
 }
+
+const UPDATE_STRAY: &str = "
+UPDATE stray_charges SET amount = CASE WHEN refunded_at IS NULL THEN $3::bigint ELSE amount END
+ WHERE show_id = $1 AND own = $2";
+
+/// Updates what is still owed for a charge. Returns whether the charge is listed, or was refunded manually.
+pub(super) async fn update_stray(app: &App, payment: PaymentId, amount: i64) -> anyhow::Result<bool> {
+    let client = app.pool.get().await?;
+    let (show, own) = (payment.show().0, payment.own().to_vec());
+    Ok(client.execute(UPDATE_STRAY, &[&show, &own, &amount]).await? > 0)
+}
