@@ -622,9 +622,14 @@ fn settle_payment(
     // A payment that succeeds after it was reported as failed counts only if it is exactly what is missing.
     let is_due =
         || show.due_minor(&reservation) == payment.amount && no_payment_under_way(show, &reservation).is_ok();
+    // The difference of an exchange must not take valid tickets in return for those of a canceled show.
+    let is_pointless = show.status == ShowStatus::Canceled
+        && payment.method != Method::Exchange
+        && show.trade_in(&reservation).is_some();
+    let is_payable = reservation.status == ReservationStatus::Reserved && !is_pointless;
     match (outcome, payment.status) {
         (Outcome::Completed, PaymentStatus::Pending | PaymentStatus::Failed)
-            if reservation.status == ReservationStatus::Reserved && (payment.is_open() || is_due()) =>
+            if is_payable && (payment.is_open() || is_due()) =>
         {
             Ok(capture(show, reservation, id, payment.amount, chance, now))
         }

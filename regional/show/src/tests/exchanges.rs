@@ -158,6 +158,21 @@ fn an_exchange_rolls_back_if_the_old_ticket_was_used_meanwhile() {
 }
 
 #[test]
+fn the_old_tickets_stay_valid_if_the_new_show_is_canceled_during_the_payment() {
+    let mut cinema = Cinema::new();
+    let old = cinema.buy(&["A3"]);
+    let new = cinema.exchange(old, 1, &["B1"]).unwrap();
+    let stage = &mut cinema.stages[1];
+    let difference = stage.start_payment(new, Method::Card).unwrap();
+    stage.execute(Command::CancelShow { reason: "no power".into() });
+    stage.settle(difference, Outcome::Completed);
+    stage.execute(Command::CancelRest { limit: 9, chance: 77 });
+    assert_eq!(cinema.finish(), (1_500, 500));
+    assert_eq!(cinema.status(old), ReservationStatus::Paid);
+    assert_eq!(cinema.status(new), ReservationStatus::Canceled);
+}
+
+#[test]
 fn an_outage_neither_frees_the_new_seats_nor_causes_a_fee() {
     let mut cinema = Cinema::new();
     let old = cinema.buy(&["A3"]);
