@@ -36,5 +36,7 @@ SELECT m.day, s.id, s.movie_id, s.view->>'title' AS title, s.view->>'hall_name' 
        coalesce(sum(m.amount) FILTER (WHERE m.method = 'online'), 0)::bigint AS online,
        sum(m.refunded)::bigint AS refunded
   FROM moved m JOIN shows s ON s.id = m.show_id
+ -- An archived show keeps its rows in `payments` but not in `refunds`, so its total would be too high.
+ WHERE EXISTS (SELECT FROM show_journal j WHERE j.show_id = s.id AND j.seq = 1)
  GROUP BY m.day, s.id
  ORDER BY m.day, s.starts_at, s.id

@@ -60,6 +60,10 @@ async fn takings_count_for_the_day_on_which_money_moved() {
         assert_eq!(manager.get(&report(query)).await.fields(), [field], "{query}");
     }
     assert_eq!(manager.get(&report("from=2026-01-01&to=2026-04-02")).await.status, 200, "92 days");
+
+    // Archiving removes the journal and the refunds, but not the payments.
+    db.batch_execute("DELETE FROM show_journal; DELETE FROM refunds").await.unwrap();
+    assert_eq!(manager.get(&of_today).await.body["items"], json!([]));
 }
 
 #[test]
