@@ -106,7 +106,8 @@ fn gift_card_sale(record: &CommandRecord, event: &Event) -> Option<Movement> {
     let method = match paid_with {
         PaidWith::Cash => Method::Cash,
         PaidWith::Card => Method::Card,
-        PaidWith::Invoice | PaidWith::Free => return None,
+        // No money arrives, but the card can pay like money, so the books must show where its balance came from.
+        PaidWith::Invoice | PaidWith::Free => Method::GiftCard,
     };
     Some(Movement {
         at: record.at,

@@ -122,5 +122,5 @@ async fn gift_cards_that_are_sold_for_cash_count_for_the_shift() {
     assert!(seller.send("POST", &path, "cash", card("cash")).await.is_replayed());
     assert_eq!(seller.send("POST", &path, "late", card("cash")).await.code(), "no-open-shift");
     let methods = books.rows(&books.report("methods", 0), "method gift_cards_sold total").await;
-    assert_eq!(methods, json!([["card", 2500, 0], ["cash", 2500, 0]]));
+    assert_eq!(methods, json!([["card", 2500, 0], ["cash", 2500, 0], ["gift_card", 2500, 0]]));
 }
