@@ -46,6 +46,7 @@ export function Books({ cinema, from, to }: { cinema: Cinema; from: string; to: 
           {text.company}
         </label>
       )}
+      {name && name !== 'owed' && <p class="hint">{text.scope}</p>}
       {selection && <Report key={reportAddress(selection, 'json')} selection={selection} />}
       {name === 'shifts' && <CashSetting cinema={cinema.id} />}
     </section>

@@ -8,7 +8,7 @@ export const reports: typeof en = {
   to: 'Letzter Tag',
   total: 'Nach Erstattungen',
   scope:
-    'Geschenkkarten sind nicht enthalten. Nach einem Umtausch zählt eine Zahlung weiter für die ursprüngliche Vorstellung.',
+    'Geschenkkarten und archivierte Vorstellungen sind nicht enthalten. Nach einem Umtausch zählt eine Zahlung weiter für die ursprüngliche Vorstellung.',
   tickets: 'Tickets',
   cash: 'Bar',
   card: 'Karte',
