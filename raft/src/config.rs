@@ -205,7 +205,11 @@ impl common::config::Config for Config {
 impl Config {
     /// This voter's slice of the group's range, in milliseconds. The slices of two voters do not overlap.
     pub fn election_slice_ms(&self) -> (u64, u64) {
-        let before = self.peers.iter().filter(|p| p.id < self.node_id).count() as u64;
+        self.election_slice_ms_of(self.node_id)
+    }
+
+    pub(crate) fn election_slice_ms_of(&self, voter: u64) -> (u64, u64) {
+        let before = self.peers.iter().filter(|p| p.id < voter).count() as u64;
         let width =
             self.election_max_ms.saturating_sub(self.election_min_ms) / self.peers.len().max(1) as u64;
         let min = self.election_min_ms + before * width;
@@ -271,6 +275,7 @@ mod tests {
     fn election_slices_do_not_overlap() {
         let slices = [1, 2, 3].map(|id| config(id).election_slice_ms());
         assert_eq!(slices, [(500, 666), (666, 832), (832, 998)]);
+        assert_eq!([1, 2, 3].map(|id| config(1).election_slice_ms_of(id)), slices);
         for id in [1, 2, 3] {
             assert_eq!(config(id).problems(), Vec::<String>::new());
             config(id).raft().unwrap();

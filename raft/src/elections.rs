@@ -18,11 +18,14 @@ use crate::disk::voter_of;
 use crate::exits::Probe;
 use crate::node::Node;
 use crate::probes;
+use crate::types::NodeId;
 
 /// Shorter than openraft's own interval for checking the election timeout.
 const TICK: Duration = Duration::from_millis(100);
 /// The longest delay of an election.
 const LONGEST_DELAY: Duration = Duration::from_secs(5);
+/// Another follower may have processed the leader's last message a little later than this one.
+const LEASE_MARGIN: Duration = Duration::from_millis(20);
 
 /// This voter's elections since the group last had a leader.
 #[derive(Debug, Default)]
@@ -86,8 +89,8 @@ pub async fn run(node: Arc<Node>, election_timeout: Duration) -> Infallible {
 }
 
 /// Starts an election when the leader is silent and its port refuses connections. Voters reject candidates during the
-/// leader's lease, so this waits for `longest_lease`; openraft would wait for an election timeout on top of it. Runs until
-/// dropped.
+/// leader's lease, so this waits until the other followers' leases have ended; openraft would wait for this voter's own lease
+/// and an election timeout on top of it. Runs until dropped.
 pub async fn replace_exited_leaders(node: Arc<Node>, longest_lease: Duration) -> Infallible {
     // The beginning of the last silence in which the leader was probed.
     let mut probed: Option<BootTime> = None;
@@ -98,13 +101,13 @@ pub async fn replace_exited_leaders(node: Arc<Node>, longest_lease: Duration) ->
             continue;
         }
         probed = Some(contact);
-        let Some(url) = leader_to_succeed(&node) else { continue };
+        let Some((url, lease)) = leader_to_succeed(&node) else { continue };
         let (probe, _) = probes::connect(&url).await;
         if probe != Probe::Refused {
             continue;
         }
-        sleep(longest_lease.saturating_sub(contact.elapsed())).await;
-        if node.contact().last_contact() == Some(contact) && leader_to_succeed(&node) == Some(url) {
+        sleep((lease + LEASE_MARGIN).saturating_sub(contact.elapsed())).await;
+        if node.contact().last_contact() == Some(contact) && leader_to_succeed(&node) == Some((url, lease)) {
             tracing::info!("the registry's leader refuses connections; starting an election");
             // Fails only if raft has stopped, which ends the process.
             let _ = node.raft().trigger().elect().await;
@@ -112,13 +115,19 @@ pub async fn replace_exited_leaders(node: Arc<Node>, longest_lease: Duration) ->
     }
 }
 
-/// The leader's URL, if this voter is the first of its followers. Two candidates at once would split the vote.
-fn leader_to_succeed(node: &Node) -> Option<String> {
+/// The leader's URL and the longest lease of the other followers, if this voter is the last follower. Two candidates at once
+/// would split the vote. The last follower has the longest lease, and a candidate need not wait for its own.
+fn leader_to_succeed(node: &Node) -> Option<(String, Duration)> {
     let metrics = node.metrics();
     let leader = metrics.current_leader?;
-    let first =
-        metrics.membership_config.voter_ids().filter(|id| *id != leader).min_by_key(|id| voter_of(*id));
-    node.peer(leader).filter(|_| first == Some(node.id())).map(|peer| peer.url.clone())
+    let mut followers: Vec<NodeId> =
+        metrics.membership_config.voter_ids().filter(|id| *id != leader).collect();
+    followers.sort_by_key(|id| voter_of(*id));
+    if followers.pop() != Some(node.id()) {
+        return None;
+    }
+    let lease = followers.last().map_or(Duration::ZERO, |id| node.lease_of(*id));
+    node.peer(leader).map(|peer| (peer.url.clone(), lease))
 }
 
 #[cfg(test)]

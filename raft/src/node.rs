@@ -132,6 +132,11 @@ impl Node {
         self.config.peers.iter().find(|p| p.id == voter_of(id))
     }
 
+    /// For how long after a leader's last message this node rejects candidates. openraft uses its longest election timeout.
+    pub fn lease_of(&self, id: NodeId) -> Duration {
+        Duration::from_millis(self.config.election_slice_ms_of(voter_of(id)).1)
+    }
+
     pub fn metrics(&self) -> RaftMetrics {
         self.raft.metrics().borrow().clone()
     }

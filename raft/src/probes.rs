@@ -30,7 +30,8 @@ const FIRST_PAUSE: Duration = Duration::from_millis(50);
 const LONGEST_PAUSE: Duration = Duration::from_secs(2);
 /// Followers probe when the leader has been silent for this long.
 const LEADER_SILENCE: Duration = Duration::from_millis(600);
-const POLL: Duration = Duration::from_millis(200);
+/// Short, so that a follower has its first refusal before it is elected.
+const POLL: Duration = Duration::from_millis(100);
 
 /// Opens a TCP connection to the host and port of `url`. Fails for a URL without a port.
 pub async fn connect(url: &str) -> (Probe, Option<TcpStream>) {
