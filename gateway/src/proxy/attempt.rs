@@ -37,8 +37,10 @@ pub struct ProxyAttempt<'a> {
     failures: u32,
     /// Responses that named another owner.
     redirects: u32,
-    /// How often the request waited for a new owner.
+    /// How often the request waited for a new owner, since it was first held under `epoch_when_held`.
     holds: u32,
+    /// The value of `epoch_when_sent` at the last hold.
+    epoch_when_held: u64,
     /// The process that failed last.
     avoid: Option<Arc<Upstream>>,
     /// Kept from the first hold on.
@@ -71,6 +73,7 @@ impl<'a> ProxyAttempt<'a> {
             failures: 0,
             redirects: 0,
             holds: 0,
+            epoch_when_held: 0,
             avoid: None,
             hold_permit: None,
             is_event_stream,
@@ -277,6 +280,12 @@ impl<'a> ProxyAttempt<'a> {
 
     /// Waits for a newer epoch of the show than `refused_epoch`, or for a short pause. Returns false if no time is left.
     async fn hold(&mut self, refused_epoch: u64) -> Result<bool, Problem> {
+        // A new owner may learn of its epoch a moment after this gateway. The pauses that grew while the former owner was
+        // lost would then delay the request by up to a second.
+        if self.epoch_when_sent > self.epoch_when_held {
+            self.epoch_when_held = self.epoch_when_sent;
+            self.holds = 0;
+        }
         self.holds += 1;
         // The epoch under which the last call was sent has just failed. If a region refuses with an older one, waiting
         // only for a newer epoch than that would end immediately, and repeat the request without a pause.
