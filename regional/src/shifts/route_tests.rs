@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use crate::payments::stripe::Stripe;
 use crate::reports::route_tests::Books;
-use crate::testing::box_office::{BoxOffice, Caller};
+use crate::testing::box_office::{BoxOffice, Caller, named};
 use crate::testing::provider::WAITING;
 use crate::testing::{Answer, TestRegion};
 
@@ -123,4 +123,24 @@ async fn gift_cards_that_are_sold_for_cash_count_for_the_shift() {
     assert_eq!(seller.send("POST", &path, "late", card("cash")).await.code(), "no-open-shift");
     let methods = books.rows(&books.report("methods", 0), "method gift_cards_sold total").await;
     assert_eq!(methods, json!([["card", 2500, 0], ["cash", 2500, 0], ["gift_card", 2500, 0]]));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn canceling_exchanged_tickets_of_a_cash_sale_needs_a_shift() {
+    let books = Books::open(Value::Null).await;
+    let ann = books.office.sign_in("employee");
+    let path = |answer: &Answer, action: &str| {
+        format!("/v1/reservations/{}/{action}", answer.body["reservation_id"].as_str().unwrap())
+    };
+    let mut last = sell(&ann, "A1").await;
+    for seat in ["A2", "A3"] {
+        last = ann.send("POST", &path(&last, "exchange"), seat, named(&[seat])).await;
+        assert_eq!(last.body["status"], "paid", "{}", last.body);
+    }
+
+    set_cash(&books, "shifts").await;
+    let cancel = path(&last, "cancel");
+    assert_eq!(ann.send("POST", &cancel, "2", json!({})).await.code(), "no-open-shift");
+    assert_eq!(open(&books, &ann, 5000).await.status, 201);
+    assert_eq!(ann.send("POST", &cancel, "2", json!({})).await.status, 200);
 }

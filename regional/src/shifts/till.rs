@@ -3,7 +3,7 @@
 use axum::extract::State;
 use common::authz::Authorized;
 use common::http::{Json, Path};
-use common::{CinemaId, Currency, Problem, ShowId, UserId};
+use common::{CinemaId, Currency, PaymentId, Problem, ReservationId, ShowId, UserId};
 use deadpool_postgres::GenericClient;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -125,25 +125,60 @@ pub async fn check_command(app: &App, show: ShowId, request: &CommandRequest) ->
         Command::Refund(_) => CashFlow::Out,
         _ => return Ok(()),
     };
-    let cinema = app.engine.leaders.get(show).await?.read(|show| {
-        let Decision::Do(events) = decide(show, request, Timestamp::now()) else { return None };
-        events.iter().any(|event| moves_cash(show, event)).then_some(show.plan.facts.cinema)
+    let (cinema, sources) = app.engine.leaders.get(show).await?.read(|show| {
+        let sources: Vec<Source> = match decide(show, request, Timestamp::now()) {
+            Decision::Do(events) => events.iter().filter_map(|event| moved_by(show, event)).collect(),
+            _ => Vec::new(),
+        };
+        (show.plan.facts.cinema, sources)
     });
-    match cinema {
-        Some(cinema) => check_cash(app, cinema, request.by, flow).await,
-        None => Ok(()),
+    if includes_cash(app, sources).await { check_cash(app, cinema, request.by, flow).await } else { Ok(()) }
+}
+
+/// Money that is cash, or may be.
+#[derive(Clone, Copy)]
+enum Source {
+    Cash,
+    /// The value of this reservation's exchanged tickets. Its refund goes to the payments of that reservation.
+    Exchanged(ReservationId),
+}
+
+fn moved_by(show: &Show, event: &Event) -> Option<Source> {
+    match event {
+        Event::PaymentStarted { method: Method::Cash, amount, .. } if *amount > 0 => Some(Source::Cash),
+        Event::RefundStarted { payment, .. } => source_of(show, *payment),
+        Event::MoneyReturned(refund) => source_of(show, refund.payment),
+        Event::Canceled(canceled) => source_of(show, canceled.refund.as_ref()?.payment),
+        _ => None,
     }
 }
 
-fn moves_cash(show: &Show, event: &Event) -> bool {
-    let is_cash = |payment| show.payments.get(&payment).is_some_and(|paid| paid.method == Method::Cash);
-    match event {
-        Event::PaymentStarted { method, amount, .. } => *method == Method::Cash && *amount > 0,
-        Event::RefundStarted { payment, .. } => is_cash(*payment),
-        Event::MoneyReturned(refund) => is_cash(refund.payment),
-        Event::Canceled(canceled) => canceled.refund.as_ref().is_some_and(|refund| is_cash(refund.payment)),
-        _ => false,
+fn source_of(show: &Show, id: PaymentId) -> Option<Source> {
+    let payment = show.payments.get(&id)?;
+    match payment.method {
+        Method::Cash => Some(Source::Cash),
+        Method::Exchange => {
+            let reservation = show.reservation_of(&payment);
+            show.trade_in(&reservation).map(|trade_in| Source::Exchanged(trade_in.reservation))
+        }
+        _ => None,
     }
+}
+
+/// Follows exchanges back to the original payments. Each step leads to an older reservation, so the loop ends.
+async fn includes_cash(app: &App, mut sources: Vec<Source>) -> bool {
+    while let Some(source) = sources.pop() {
+        let Source::Exchanged(old) = source else { return true };
+        // The counter must continue to work while the old show is led elsewhere, or has no leader.
+        let Ok(handle) = app.engine.leaders.get(old.show()).await else { continue };
+        let earlier: Vec<Source> = handle.read(|show| {
+            let Some(reservation) = show.reservations.get(&old) else { return Vec::new() };
+            let transferred = show.claimed_payments(&reservation).filter(|payment| payment.transferred() > 0);
+            transferred.filter_map(|payment| source_of(show, payment.id)).collect()
+        });
+        sources.extend(earlier);
+    }
+    false
 }
 
 /// Read the caller's till
