@@ -684,6 +684,12 @@ fn cancel(show: &Show, command: &Cancel, by: Option<UserId>, now: Timestamp) -> 
     }
     no_payment_under_way(show, &reservation)?;
     let by_staff = acts_as_staff(command.by_staff, by, reservation.customer);
+    // The bank may return the money too. Staff can still cancel, to void the tickets of a fraudulent purchase.
+    if !by_staff
+        && show.claimed_payments(&reservation).any(|p| p.dispute_status() == Some(DisputeStatus::Open))
+    {
+        return Err(Refusal::WrongState("the payment is disputed"));
+    }
     let (canceled, quote) = cancellation(show, reservation, command.seats.as_deref(), by_staff, by, now)?;
     Ok(with_refunds(canceled, spread(show, &reservation, quote.refund, refund_ids(command.refund))))
 }

@@ -329,3 +329,17 @@ fn the_prices_of_a_card_do_not_replace_those_set_by_hand() {
         assert_eq!(stage.show.plan.facts.prices, list(amount));
     }
 }
+
+#[test]
+fn a_customer_cannot_cancel_while_a_dispute_is_open() {
+    for (status, by_staff, expected) in [
+        (DisputeStatus::Open, false, Err(Refusal::WrongState("the payment is disputed"))),
+        (DisputeStatus::Open, true, Ok(())),
+        (DisputeStatus::Won, false, Ok(())),
+    ] {
+        let mut stage = Stage::new();
+        let (id, payment) = stage.buy(UserId::new(), &["B1"]);
+        stage.settle(payment, Outcome::Disputed(Dispute { status, charged_back: 0 }));
+        assert_eq!(stage.cancel(id, None, by_staff), expected);
+    }
+}

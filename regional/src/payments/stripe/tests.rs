@@ -372,7 +372,9 @@ async fn disputed_money_is_not_returned_twice() {
 
     assert_eq!(dispute("needs_response").await, "open");
     assert_eq!(shop.refund(paid.id(), "2", 100).await.code(), "wrong-state");
-    assert_eq!(order.post("cancel", json!({})).await.body["refund"]["status"], "failed");
+    assert_eq!(order.post("cancel", json!({})).await.code(), "wrong-state");
+    let cancel = format!("/v1/reservations/{}/cancel", paid.body["reservation_id"].as_str().unwrap());
+    assert_eq!(employee.send("POST", &cancel, "6", json!({})).await.body["refund"]["status"], "failed");
     let path = format!("/v1/payments/{}/manual-refunds", paid.id());
     let in_cash = async |key| employee.send("POST", &path, key, json!({ "reason": "in cash" })).await;
     assert_eq!(in_cash("3").await.code(), "wrong-state");

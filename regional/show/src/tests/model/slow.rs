@@ -889,6 +889,12 @@ impl Slow {
             }
         }
         reasons.refusals.extend(self.open_payment(cancel.reservation).map(Refusal::PaymentUnderWay));
+        for (_, paying) in self.payments_of(cancel.reservation) {
+            let is_open = paying.dispute.is_some_and(|dispute| dispute.status == DisputeStatus::Open);
+            if is_open && !by_staff && paying.money == Money::Taken {
+                reasons.refusals.push(Refusal::WrongState("the payment is disputed"));
+            }
+        }
         let had: Vec<&String> = booking.seats.iter().map(|line| &line.0).collect();
         if let Some(names) = &cancel.seats {
             if names.is_empty() {
