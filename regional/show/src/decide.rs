@@ -774,6 +774,13 @@ fn refund(
     let is_last = payment.unclaimed
         || (reservation.has_tickets()
             && show.claimed_payments(&reservation).all(|p| p.id == payment.id || p.refundable() == 0));
+    // The refund that completes all payments ends the reservation, but owed money never paid for the free tickets
+    // that remain. Journals are replayed, so the event must keep that meaning.
+    let is_whole = is_last && !payment.unclaimed && amount == remainder;
+    let has_free_tickets = reservation.status == ReservationStatus::Paid && reservation.total_minor() == 0;
+    if is_whole && has_free_tickets && payment.remainder() == 0 {
+        return Err(Refusal::WrongState("the refund would void free tickets; refund manually"));
+    }
     // After the start, a refund does not release the seats: they could not be sold again, and the books keep them.
     let release = is_last && amount == remainder && now < show.starts_at;
     Ok(vec![Event::RefundStarted {

@@ -343,3 +343,24 @@ fn a_customer_cannot_cancel_while_a_dispute_is_open() {
         assert_eq!(stage.cancel(id, None, by_staff), expected);
     }
 }
+
+#[test]
+fn repeating_a_failed_refund_does_not_void_a_free_ticket() {
+    let price = |seat_type, amount| PriceLine { seat_type, category: "adult".into(), amount };
+    let prices = vec![price(SeatType::Standard, 1000), price(SeatType::Premium, 0)];
+    let mut stage = Stage::of(Created { prices, ..facts() });
+    let (id, payment) = stage.buy(UserId::new(), &["A3", "B1"]);
+    stage.cancel(id, Some(&["A3"]), false).unwrap();
+    let refund = stage.show.refunds.values().next().unwrap().id;
+    stage.execute(Command::SettleRefund { refund, failed: Some("card_closed".into()) });
+
+    let again = NewRefund { id: stage.refund_id(), payment, amount: None, reason: "again".into() };
+    assert_eq!(
+        refusal(&mut stage, Command::Refund(again)),
+        Refusal::WrongState("the refund would void free tickets; refund manually")
+    );
+    let manual = ManualRefund { payment, amount: None, reason: "in cash".into() };
+    refused(stage.execute(Command::RefundManually(manual))).unwrap();
+    assert_eq!(stage.reservation(id).status, ReservationStatus::Paid);
+    assert_eq!(stage.seat("B1"), SeatStatus::Sold);
+}

@@ -939,6 +939,17 @@ impl Slow {
         {
             reasons.refusals.push(Refusal::WrongState("the payment is disputed"));
         }
+        let paying = &self.payments[&refund.payment];
+        let booking = &self.bookings[&paying.of];
+        let is_last = self
+            .paid_by(paying.of)
+            .iter()
+            .all(|(id, _)| *id == refund.payment || self.payments[id].amount == 0);
+        let repeats_all = left > 0 && left == paying.owed && refund.amount.unwrap_or(left) == left;
+        let is_free = booking.status == ReservationStatus::Paid && booking.extras.total(&booking.seats) == 0;
+        if paying.money == Money::Taken && is_last && repeats_all && is_free {
+            reasons.refusals.push(Refusal::WrongState("the refund would void free tickets; refund manually"));
+        }
         match self.status(refund.payment) {
             PaymentStatus::Pending => reasons.refusals.push(Refusal::PaymentUnderWay(refund.payment)),
             PaymentStatus::Failed => {
