@@ -15,9 +15,7 @@ use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use show::exchange::{ExchangeCommand, TradeIn, appraise, new_total};
-use show::{
-    Command, Contact, Decision, Event, Method, ReservationStatus, Reserve, SeatSelection, Show, decide,
-};
+use show::{Command, Contact, Decision, Event, ReservationStatus, Reserve, SeatSelection, Show, decide};
 use utoipa::ToSchema;
 
 use super::http::{load_authorized, reference};
@@ -27,7 +25,7 @@ use crate::commands::{CallerContext, DryRun, RequestOrigin, mark_replayed, with_
 use crate::forward::{self, Call};
 use crate::origin::is_public;
 use crate::payments::transfer;
-use crate::shifts::{CashFlow, check_cash};
+use crate::shifts::{CashFlow, check_cash, is_paid_in_cash};
 
 #[derive(Debug, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -138,7 +136,7 @@ pub async fn exchange(
     });
     // The difference may be refunded from the drawer.
     if let Ok(TradeIn { by_staff: true, cinema, by, .. }) = trade_in
-        && handle.read(|show| show.claimed_payments(&old).any(|payment| payment.method == Method::Cash))
+        && is_paid_in_cash(&app, &handle, id).await
     {
         check_cash(&app, cinema, by, CashFlow::Out).await?;
     }

@@ -14,7 +14,7 @@ use common::authz::Permission;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-pub use self::till::{CashFlow, check_cash, check_command, set_up_till};
+pub use self::till::{CashFlow, check_cash, check_command, is_paid_in_cash, set_up_till};
 use crate::app::App;
 
 pub const PERMISSIONS: &[(&str, &str, Permission)] = &[

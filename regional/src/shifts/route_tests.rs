@@ -139,6 +139,8 @@ async fn canceling_exchanged_tickets_of_a_cash_sale_needs_a_shift() {
     }
 
     set_cash(&books, "shifts").await;
+    let again = ann.send("POST", &path(&last, "exchange"), "A4", named(&["A4"])).await;
+    assert_eq!(again.code(), "no-open-shift");
     let cancel = path(&last, "cancel");
     assert_eq!(ann.send("POST", &cancel, "2", json!({})).await.code(), "no-open-shift");
     assert_eq!(open(&books, &ann, 5000).await.status, 201);

@@ -5,6 +5,7 @@ use common::authz::Authorized;
 use common::http::{Json, Path};
 use common::{CinemaId, Currency, PaymentId, Problem, ReservationId, ShowId, UserId};
 use deadpool_postgres::GenericClient;
+use engine::leaders::ShowHandle;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -133,6 +134,15 @@ pub async fn check_command(app: &App, show: ShowId, request: &CommandRequest) ->
         (show.plan.facts.cinema, sources)
     });
     if includes_cash(app, sources).await { check_cash(app, cinema, request.by, flow).await } else { Ok(()) }
+}
+
+/// Whether cash paid for a part of the reservation, directly or through exchanged tickets.
+pub async fn is_paid_in_cash(app: &App, handle: &ShowHandle, id: ReservationId) -> bool {
+    let sources: Vec<Source> = handle.read(|show| {
+        let Some(reservation) = show.reservations.get(&id) else { return Vec::new() };
+        show.claimed_payments(&reservation).filter_map(|payment| source_of(show, payment.id)).collect()
+    });
+    includes_cash(app, sources).await
 }
 
 /// Money that is cash, or may be.
