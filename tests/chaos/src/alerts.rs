@@ -136,8 +136,10 @@ impl Prometheus {
     pub async fn check(&self, faults: &[InjectedFault], elapsed: Duration) -> anyhow::Result<Vec<String>> {
         let (end, mut wrong) = (now(), Vec::new());
         for fault in faults {
-            let until = end - elapsed.saturating_sub(fault.ended).as_secs_f64();
-            let during = fault.ended.saturating_sub(fault.begun);
+            // A restored database begins to count after its backup, which may have used up the fault's whole time.
+            let ended = fault.ended.max(fault.begun + FAULT_LASTS);
+            let until = end - elapsed.saturating_sub(ended).as_secs_f64();
+            let during = ended.saturating_sub(fault.begun);
             let raised = self.alerts("", during, until).await?;
             print_progress(&format!("pending or firing during {}: {raised:?}", fault.name));
             for matchers in expected(fault.planned.fault) {
