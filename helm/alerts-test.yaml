@@ -203,6 +203,17 @@ tests:
       - { eval_time: 9m, alertname: MailStuck, exp_alerts: [] }
       - { eval_time: 20m, alertname: MailStuck, exp_alerts: [{ exp_labels: { severity: ticket } }] }
 
+  # One rejected request is no reason to page.
+  - interval: 15s
+    input_series:
+      - { series: 'marquee_gateway_shed_total{region="eu",lane="selling"}', values: "0x39 1x40" }
+      - { series: 'marquee_gateway_shed_by_lag_total{region="eu",lane="selling"}', values: "0x80" }
+      - { series: 'marquee_gateway_connections_refused_total{region="eu"}', values: "0x80" }
+      - { series: "marquee_passwords_busy_total", values: "0x39 1x40" }
+    alert_rule_test:
+      - { eval_time: 12m, alertname: Overloaded, exp_alerts: [] }
+      - { eval_time: 12m, alertname: SignInsTurnedAway, exp_alerts: [] }
+
   # A voter that only restarts, and one that was elected without the last changes.
   - interval: 1m
     input_series:

@@ -121,9 +121,10 @@ groups:
         labels: { severity: ticket }
         annotations: { summary: "Lines for the audit log stay in {{ $labels.region }}" }
       - alert: Overloaded
+        # The range is shorter than `for`. Otherwise one rejected request would page.
         expr: |
-          sum by (region) (rate(marquee_gateway_shed_total[5m])) + sum by (region) (rate(marquee_gateway_shed_by_lag_total[5m]))
-            + sum by (region) (rate(marquee_gateway_connections_refused_total[5m])) > 0
+          sum by (region) (rate(marquee_gateway_shed_total[90s])) + sum by (region) (rate(marquee_gateway_shed_by_lag_total[90s]))
+            + sum by (region) (rate(marquee_gateway_connections_refused_total[90s])) > 0
         for: 2m
         labels: { severity: page }
         annotations: { summary: "The gateways of {{ $labels.region }} reject requests because of overload" }
@@ -153,7 +154,7 @@ groups:
         labels: { severity: page }
         annotations: { summary: "No process of global answers: nobody can sign in" }
       - alert: SignInsTurnedAway
-        expr: sum(rate(marquee_passwords_busy_total[5m])) > 0
+        expr: sum(rate(marquee_passwords_busy_total[90s])) > 0
         for: 2m
         labels: { severity: page }
         annotations: { summary: "global rejects sign-ins because too many wait for a password hash" }
