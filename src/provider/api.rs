@@ -17,7 +17,7 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use super::bank;
-use super::store::{BANK_TOKENS, Charge, Created, Refunded, Store};
+use super::store::{BANK_TOKENS, Charge, Created, DisputeStatus, Refunded, Store};
 
 /// Delay of a response that simulates a timeout; longer than clients wait.
 const LOST_RESPONSE: Duration = Duration::from_secs(30);
@@ -30,6 +30,7 @@ pub fn routes(store: Arc<Store>, api_key: &str) -> Router {
         .route("/v1/charges/{id}", get(get_charge))
         .route("/v1/changes", get(list_changes))
         .route("/v1/charges/{id}/cancel", post(cancel_charge))
+        .route("/v1/charges/{id}/dispute", post(end_dispute))
         .route("/v1/refunds", post(create_refund))
         .route("/v1/refunds/{id}", get(get_refund))
         .route("/v1/payouts", post(create_payouts).get(list_payouts))
@@ -131,6 +132,12 @@ struct NewCharge {
 struct CancelCharge {
     amount: i64,
     currency: String,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct EndDispute {
+    status: DisputeStatus,
 }
 
 #[derive(Deserialize)]
@@ -257,9 +264,10 @@ async fn list_changes(
         .into_iter()
         .map(|(ms, charge)| {
             let changed_at = Timestamp::from_millisecond(ms).unwrap_or_default();
-            let Charge { id, status, reason, amount, currency, refunded } = charge;
+            let Charge { id, status, reason, amount, currency, refunded, dispute } = charge;
             serde_json::json!({ "id": id, "status": status, "reason": reason, "amount": amount,
-                                "currency": currency, "refunded": refunded, "changed_at": changed_at })
+                                "currency": currency, "refunded": refunded, "changed_at": changed_at,
+                                "is_disputed": dispute.is_some() })
         })
         .collect();
     Ok(Json(serde_json::json!({ "charges": charges, "next": next })).into_response())
@@ -274,6 +282,23 @@ async fn cancel_charge(
     check(&id, cancel.amount, Some(&cancel.currency))?;
     let charge = run_on_store(store, move |s| s.cancel(&id, cancel.amount, &cancel.currency)).await?;
     Ok(Json(charge).into_response())
+}
+
+/// Decides an open dispute as the customer's bank would. Repeating the call changes nothing.
+async fn end_dispute(
+    State(store): State<Arc<Store>>,
+    Path(id): Path<String>,
+    request: Result<Json<EndDispute>, JsonRejection>,
+) -> Result<Response, Refusal> {
+    let status = body(request)?.status;
+    if status == DisputeStatus::Open {
+        return Err(bad_request("a dispute ends as `won` or `lost`"));
+    }
+    match run_on_store(store, move |s| s.end_dispute(&id, status)).await? {
+        Some(dispute) if dispute.status == status => Ok(Json(dispute).into_response()),
+        Some(_) => Err(error(StatusCode::CONFLICT, "dispute_ended", "the dispute has another outcome")),
+        None => Err(error(StatusCode::NOT_FOUND, "not_found", "there is no such dispute")),
+    }
 }
 
 async fn create_refund(

@@ -8,6 +8,7 @@ use jiff::Timestamp;
 use regional::payments::{ChargeOptions, HttpProvider, Provider as _, Sale, Target};
 use show::refund_steps::Refunded;
 use show::steps::{Charge, ChargeStatus, ProviderError};
+use show::{Dispute, DisputeStatus};
 
 use super::tests::{KEY, Provider};
 
@@ -92,6 +93,37 @@ async fn refunds_can_be_late_refused_and_returned() {
     let (payment, refund) = ids();
     let unknown = client.refund(refund, payment.into(), euros(1)).await;
     assert!(matches!(unknown, Err(ProviderError::Refused(_))), "{unknown:?}");
+    provider.stop.cancel();
+}
+
+#[tokio::test]
+async fn a_dispute_prevents_refunds_unless_it_is_won() {
+    let provider = Provider::start(Vec::new()).await;
+    let client = client(&provider, KEY);
+    let rejected = || Refunded::Failed("charge_disputed".into());
+    for (status, charged_back, last) in
+        [(DisputeStatus::Won, 0, Refunded::Done), (DisputeStatus::Lost, 1000, rejected())]
+    {
+        let (payment, refund) = ids();
+        let charge = client.charge(payment.into(), euros(10), card("tok_disputed")).await.unwrap();
+        assert_eq!(charge.status, ChargeStatus::Succeeded);
+        let open = Some(Dispute { status: DisputeStatus::Open, charged_back: 0 });
+        let deadline = std::time::Instant::now() + Duration::from_secs(20);
+        while client.find_dispute(payment.into()).await.unwrap() != open {
+            assert!(std::time::Instant::now() < deadline, "no dispute opened");
+            tokio::time::sleep(Duration::from_millis(50)).await;
+        }
+        let changes = client.changed(Timestamp::UNIX_EPOCH, None).await.unwrap();
+        assert!(changes.charges.iter().rfind(|listed| listed.id == charge.id).unwrap().is_disputed);
+        assert_eq!(client.refund(refund, payment.into(), euros(4)).await.unwrap(), rejected());
+
+        let end = reqwest::Client::new().post(format!("{}/v1/charges/{payment}/dispute", provider.url));
+        let end = end.bearer_auth(KEY).json(&serde_json::json!({ "status": status }));
+        end.send().await.unwrap().error_for_status().unwrap();
+        let ended = Some(Dispute { status, charged_back });
+        assert_eq!(client.find_dispute(payment.into()).await.unwrap(), ended);
+        assert_eq!(client.refund(ids().1, payment.into(), euros(4)).await.unwrap(), last);
+    }
     provider.stop.cancel();
 }
 

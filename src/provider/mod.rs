@@ -24,7 +24,7 @@ use common::webhook_signature::SigningSecret;
 use serde::{Deserialize, Serialize};
 use tokio_util::sync::CancellationToken;
 
-pub use store::{Charge, ChargeStatus, Refund, RefundStatus};
+pub use store::{Charge, ChargeStatus, Dispute, DisputeStatus, Refund, RefundStatus};
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]

@@ -1,6 +1,7 @@
 //! The provider's charges, refunds and outbox in one redb file. Every change is one transaction, which also writes the
 //! webhook if the change has one. [`Store::flush`] then writes the changes of many callers to disk at once.
 
+mod disputes;
 mod payouts;
 
 use std::path::Path;
@@ -11,6 +12,8 @@ use jiff::Timestamp;
 use redb::{Database, Durability, ReadableDatabase, ReadableTable, TableDefinition, WriteTransaction};
 use serde::{Deserialize, Serialize};
 use tokio::sync::Notify;
+
+pub use disputes::{Dispute, DisputeStatus};
 
 const CHARGES: TableDefinition<&str, &[u8]> = TableDefinition::new("charges");
 /// Sequence number → charge id, to list charges in the order of their creation.
@@ -26,6 +29,8 @@ const FAILED_ONCE: TableDefinition<&str, ()> = TableDefinition::new("failed_once
 const REFUND_FATES: TableDefinition<&str, &[u8]> = TableDefinition::new("refund_fates");
 /// (due time in milliseconds, refund id) of pending refunds.
 const LATE_REFUNDS: TableDefinition<(i64, &str), ()> = TableDefinition::new("late_refunds");
+/// (due time in milliseconds, charge id) of disputes that open when they are due.
+const LATE_DISPUTES: TableDefinition<(i64, &str), ()> = TableDefinition::new("late_disputes");
 /// Charge id → its [`BankStep`].
 const BANK_STEPS: TableDefinition<&str, &[u8]> = TableDefinition::new("bank_steps");
 const OUTBOX: TableDefinition<&str, &[u8]> = TableDefinition::new("outbox");
@@ -36,7 +41,7 @@ pub const BANK_TOKENS: &[&str] = &["tok_3d_secure", regional::payments::HOSTED_P
 /// Why a refund fails.
 const CARD_CLOSED: &str = "expired_or_canceled_card";
 
-/// How long a charge with `tok_late` and a pending refund stay pending.
+/// How long a charge with `tok_late` and a pending refund stay pending, and the delay before a dispute opens.
 const LATE_MS: i64 = 3_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -57,6 +62,8 @@ pub struct Charge {
     pub currency: String,
     /// Total of the refunds, in minor units.
     pub refunded: i64,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub dispute: Option<Dispute>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -133,7 +140,7 @@ pub struct Store {
     /// The number of transactions that have changed something, and of those that are on disk.
     begun: AtomicU64,
     flushed: Mutex<u64>,
-    /// Notified when a pending charge was added.
+    /// Notified when a pending charge, a pending refund or a future dispute was added.
     pub late_added: Notify,
     /// Notified when a webhook was added to the outbox.
     pub outbox_added: Notify,
@@ -151,6 +158,7 @@ impl Store {
         tx.open_table(FAILED_ONCE)?;
         tx.open_table(REFUND_FATES)?;
         tx.open_table(LATE_REFUNDS)?;
+        tx.open_table(LATE_DISPUTES)?;
         tx.open_table(BANK_STEPS)?;
         tx.open_table(OUTBOX)?;
         payouts::create_tables(&tx)?;
@@ -206,7 +214,9 @@ impl Store {
                 write(&mut tx.open_table(REFUND_FATES)?, id, &fate)?;
             }
             let (status, reason) = match token {
-                "tok_ok" | "tok_timeout" | "tok_in_progress" => (ChargeStatus::Succeeded, None),
+                "tok_ok" | "tok_timeout" | "tok_in_progress" | "tok_disputed" => {
+                    (ChargeStatus::Succeeded, None)
+                }
                 _ if fate.is_some() => (ChargeStatus::Succeeded, None),
                 "tok_late" | "tok_abandoned" => (ChargeStatus::Pending, None),
                 _ if BANK_TOKENS.contains(&token) => (ChargeStatus::Pending, None),
@@ -230,6 +240,7 @@ impl Store {
                 amount,
                 currency: currency.to_owned(),
                 refunded: 0,
+                dispute: None,
             };
             write(&mut charges, id, &charge)?;
             append_order(&mut tx.open_table(ORDER)?, id)?;
@@ -238,10 +249,14 @@ impl Store {
                 let due_ms = Timestamp::now().as_millisecond() + LATE_MS;
                 tx.open_table(LATE)?.insert((due_ms, id), ())?;
             }
+            if token == "tok_disputed" {
+                let due_ms = Timestamp::now().as_millisecond() + LATE_MS;
+                tx.open_table(LATE_DISPUTES)?.insert((due_ms, id), ())?;
+            }
             charge
         };
         tx.commit()?;
-        if created.status == ChargeStatus::Pending {
+        if created.status == ChargeStatus::Pending || token == "tok_disputed" {
             self.late_added.notify_one();
         }
         Ok(match token {
@@ -347,6 +362,7 @@ impl Store {
                         amount,
                         currency: currency.to_owned(),
                         refunded: 0,
+                        dispute: None,
                     }
                 }
             };
@@ -373,6 +389,8 @@ impl Store {
             let fate = read::<RefundFate>(&tx.open_table(REFUND_FATES)?, charge_id)?;
             let reason = if charge.status != ChargeStatus::Succeeded {
                 Some("charge_not_captured")
+            } else if charge.dispute.is_some_and(|dispute| dispute.status != DisputeStatus::Won) {
+                Some("charge_disputed")
             } else if amount > charge.amount - charge.refunded {
                 Some("amount_too_large")
             } else {
@@ -413,13 +431,14 @@ impl Store {
         read(&self.db.begin_read()?.open_table(REFUNDS)?, id)
     }
 
-    /// Ends every pending charge and refund that is due at `now_ms`, and writes its webhook. Returns when the next one
-    /// is due.
+    /// Ends every pending charge and refund that is due at `now_ms`, opens every dispute that is due, and writes their
+    /// webhooks. Returns when the next one is due.
     pub fn settle_late(&self, now_ms: i64) -> anyhow::Result<Option<i64>> {
         let tx = self.begin_write()?;
         let (charges, next_charge) = take_due(&mut tx.open_table(LATE)?, now_ms)?;
         let (refunds, next_refund) = take_due(&mut tx.open_table(LATE_REFUNDS)?, now_ms)?;
-        if charges.is_empty() && refunds.is_empty() {
+        let (disputed, next_dispute) = take_due(&mut tx.open_table(LATE_DISPUTES)?, now_ms)?;
+        if charges.is_empty() && refunds.is_empty() && disputed.is_empty() {
             tx.abort()?;
         } else {
             for id in charges {
@@ -428,10 +447,13 @@ impl Store {
             for id in refunds {
                 end_refund(&tx, &id, now_ms)?;
             }
+            for id in disputed {
+                disputes::open_dispute(&tx, &id, now_ms)?;
+            }
             tx.commit()?;
             self.outbox_added.notify_one();
         }
-        Ok(next_charge.into_iter().chain(next_refund).min())
+        Ok(next_charge.into_iter().chain(next_refund).chain(next_dispute).min())
     }
 
     pub fn messages(&self) -> anyhow::Result<Vec<Message>> {

@@ -70,6 +70,33 @@ fn refunds_never_exceed_the_charge() {
 }
 
 #[test]
+fn a_lost_dispute_takes_what_was_not_refunded_from_one_payout() {
+    let (_folder, store) = store();
+    for (id, refunded) in [("pay_1", 400), ("pay_2", 1000)] {
+        store.create(id, 1000, "EUR", "tok_disputed").unwrap();
+        store.refund(&format!("ref_{id}"), id, refunded).unwrap();
+    }
+    assert_eq!(store.end_dispute("pay_1", DisputeStatus::Lost).unwrap(), None, "not open yet");
+    assert_eq!(store.settle_late(Timestamp::now().as_millisecond() + LATE_MS).unwrap(), None);
+    assert_eq!(store.charge("pay_2").unwrap().unwrap().dispute, None, "nothing is left to dispute");
+    assert_eq!(store.pay_out().unwrap()[0].amount.amount, 560, "an open dispute takes nothing");
+
+    let lost = Some(Dispute { status: DisputeStatus::Lost, charged_back: 600 });
+    for status in [DisputeStatus::Lost, DisputeStatus::Lost, DisputeStatus::Won] {
+        assert_eq!(store.end_dispute("pay_1", status).unwrap(), lost);
+    }
+    assert_eq!(store.messages().unwrap().len(), 2, "one webhook for each change");
+    assert_eq!(store.pay_out().unwrap()[0].amount.amount, -600);
+    assert!(store.pay_out().unwrap().is_empty());
+}
+
+#[test]
+fn a_charge_of_an_earlier_release_has_no_dispute() {
+    let stored = r#"{"id":"p","status":"succeeded","reason":null,"amount":5,"currency":"EUR","refunded":0}"#;
+    assert_eq!(serde_json::from_str::<Charge>(stored).unwrap().dispute, None);
+}
+
+#[test]
 fn fail_once_fails_once_and_a_lost_request_is_not_recorded() {
     let (_folder, store) = store();
     assert_eq!(store.create("pay_1", 5, "EUR", "tok_fail_once").unwrap(), Created::FailedOnce);

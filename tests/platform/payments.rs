@@ -19,6 +19,7 @@ pub async fn walk(world: Arc<World>) {
     abandoned(world, &show, &customer).await;
     at_the_bank(world, &show, &customer).await;
     fails_once(world, &show, &customer).await;
+    disputed(world, &show, &customer).await;
     cash(world, &show, &customer).await;
     forged_webhook(world, &show, &customer).await;
     bad_requests(&show, &customer).await;
@@ -174,6 +175,30 @@ async fn fails_once(world: &World, show: &str, customer: &Client) {
     let payment = wait_until_settled(customer, &held, Duration::from_secs(20)).await;
     assert_eq!(payment["status"], "completed", "{payment}");
     assert_charged(world, &text(&payment, "id"), ADULT).await;
+}
+
+async fn disputed(world: &World, show: &str, customer: &Client) {
+    step("the customer disputes a payment: staff cannot refund it while the dispute is open or lost");
+    let held = fixtures::reserve(customer, show, &["D3"]).await;
+    let payment = text(&fixtures::pay(customer, &held, "tok_disputed").await.ok(201), "id");
+    let employee = world.staff("employee", Some("eu")).await;
+    assert_dispute_prevents_refund(&employee, &held, "open").await;
+    let provider = world.provider().expect("the test provider runs");
+    let ended = provider.post(&format!("/v1/charges/{payment}/dispute"), json!({"status": "lost"})).await;
+    assert_eq!(ended.code(), 200, "{ended}");
+    assert_dispute_prevents_refund(&employee, &held, "lost").await;
+    assert_eq!(seat_map(customer, show).await["D3"], "sold");
+}
+
+/// Waits until the dispute of the reservation's payment has this status, and tries to refund the payment.
+async fn assert_dispute_prevents_refund(employee: &Client, reservation: &Value, status: &str) {
+    let id = text(reservation, "id");
+    let payment = wait_until(&format!("a dispute that is {status}"), Duration::from_secs(30), async || {
+        fixtures::payments_of(employee, &id).await.into_iter().find(|p| p["dispute"] == status)
+    })
+    .await;
+    let path = format!("/v1/payments/{}/refunds", text(&payment, "id"));
+    employee.post_once(&path, json!({"reason": "the customer complains"})).await.problem(409, "wrong-state");
 }
 
 async fn cash(world: &World, show: &str, customer: &Client) {

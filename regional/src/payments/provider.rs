@@ -189,6 +189,13 @@ struct NewRefund {
     amount: i64,
 }
 
+/// The part of a charge that describes its dispute.
+#[derive(Deserialize)]
+struct DisputeRecord {
+    #[serde(default)]
+    dispute: Option<Dispute>,
+}
+
 #[derive(Deserialize)]
 struct RefundRecord {
     status: RecordedStatus,
@@ -313,6 +320,13 @@ impl Provider for HttpProvider {
     async fn find(&self, payment: Target<'_>) -> Result<Option<Charge>, ProviderError> {
         let id = own_id(payment)?;
         self.call(self.client.get(format!("{}/v1/charges/{id}", self.url))).await
+    }
+
+    async fn find_dispute(&self, payment: Target<'_>) -> Result<Option<Dispute>, ProviderError> {
+        let id = own_id(payment)?;
+        let record: Option<DisputeRecord> =
+            self.call(self.client.get(format!("{}/v1/charges/{id}", self.url))).await?;
+        Ok(record.and_then(|record| record.dispute))
     }
 
     async fn cancel(&self, payment: Target<'_>, amount: Money) -> Result<Option<Charge>, ProviderError> {

@@ -55,7 +55,9 @@ pub async fn receive(
     let Some(id) = event.pointer(id_pointer).and_then(|id| id.as_str()?.parse::<PaymentId>().ok()) else {
         return Ok(StatusCode::NO_CONTENT);
     };
-    match settle(&app, id).await {
+    // Only the test provider sends this type. Other events must not cost a query for a dispute.
+    let is_about_dispute = event["type"] == "dispute.updated";
+    match settle(&app, id, is_about_dispute).await {
         Ok(()) => Ok(StatusCode::NO_CONTENT),
         Err(SettlementError::Leader(LeaderError::NoShow | LeaderError::Archived)) => {
             // If the money is ours, the comparison with the provider finds it.
@@ -70,7 +72,7 @@ pub async fn receive(
     }
 }
 
-async fn settle(app: &App, id: PaymentId) -> Result<(), SettlementError> {
+async fn settle(app: &App, id: PaymentId, is_about_dispute: bool) -> Result<(), SettlementError> {
     let handle = app.engine.leaders.get(id.show()).await?;
     let Some(payment) = handle.read(|show| show.payments.get(&id).map(WithId::to_owned)) else {
         // Only the present leader may decide that the payment does not exist, because the provider does not repeat a
@@ -78,5 +80,10 @@ async fn settle(app: &App, id: PaymentId) -> Result<(), SettlementError> {
         handle.prove_current().await?;
         return Err(LeaderError::NoShow.into());
     };
-    saga::settle_after_hint(app, &handle, &payment).await.map(drop)
+    // The capture comes first, because the journal ignores the dispute of a pending payment.
+    saga::settle_after_hint(app, &handle, &payment).await?;
+    if is_about_dispute {
+        saga::record_dispute(app, (&payment).into()).await?;
+    }
+    Ok(())
 }

@@ -21,7 +21,7 @@ const ACCOUNTS: TableDefinition<&str, &[u8]> = TableDefinition::new("accounts");
 /// By account and currency.
 type Balance = BTreeMap<(String, Currency), Vec<BalanceTransaction>>;
 
-/// The fee of a charge, rounded down. A refund does not return it.
+/// The fee of a charge, rounded down. Neither a refund nor a lost dispute returns it.
 const FEE_PERCENT: i64 = 2;
 
 pub fn create_tables(tx: &WriteTransaction) -> anyhow::Result<()> {
@@ -55,6 +55,9 @@ fn take_balance(tx: &WriteTransaction) -> anyhow::Result<Balance> {
         let charge: Charge = serde_json::from_slice(entry?.1.value())?;
         if charge.status == ChargeStatus::Succeeded {
             add(format!("txn_{}", charge.id), TransactionKind::Payment, &charge, charge.amount)?;
+        }
+        if let Some(lost) = charge.dispute.filter(|dispute| dispute.charged_back > 0) {
+            add(format!("txn_dispute_{}", charge.id), TransactionKind::Dispute, &charge, -lost.charged_back)?;
         }
     }
     for entry in refunds.iter()? {
