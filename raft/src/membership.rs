@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use anyhow::Context;
 use common::BootTime;
 use openraft::{ChangeMembers, EmptyNode};
 use tokio::time::{MissedTickBehavior, interval, sleep, timeout};
@@ -20,7 +21,7 @@ const ORDER_DEADLINE: Duration = Duration::from_millis(1500);
 /// How long a new disk may take to receive the log.
 const CATCH_UP_DEADLINE: Duration = Duration::from_secs(600);
 const CHECK_INTERVAL: Duration = Duration::from_secs(1);
-const FOUNDING_POLL: Duration = Duration::from_millis(50);
+const POLL: Duration = Duration::from_millis(50);
 
 /// Why a change was refused. Nothing was changed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -245,7 +246,7 @@ impl Node {
     /// Lets a new disk receive the log, then gives it the vote of the voter's other disks.
     async fn replace_disk(&self, voter: u64, disk: NodeId) -> anyhow::Result<()> {
         tracing::warn!(voter, disk = number_of(disk), "a voter's new disk receives the registry's log");
-        timeout(CATCH_UP_DEADLINE, self.raft().add_learner(disk, EmptyNode {}, true)).await??;
+        timeout(CATCH_UP_DEADLINE, self.send_log_to(voter, disk)).await??;
         let members = Members::of(self);
         let others = members.voters.iter().copied().filter(|id| voter_of(*id) != voter);
         self.set_voters(others.chain([disk]).collect()).await?;
@@ -255,6 +256,23 @@ impl Node {
             self.raft().change_membership(ChangeMembers::RemoveNodes(lost), true).await?;
         }
         Ok(())
+    }
+
+    /// Adds a disk as a learner, and waits until it has the log. openraft's own wait ends when the learner lacks less than
+    /// `replication_lag_threshold`, which is more than most logs contain.
+    async fn send_log_to(&self, voter: u64, disk: NodeId) -> anyhow::Result<()> {
+        let added = self.raft().add_learner(disk, EmptyNode {}, false).await?.log_id;
+        loop {
+            let replication = self.metrics().replication.context("this voter no longer leads")?;
+            if replication.get(&disk).is_some_and(|matched| *matched >= Some(added)) {
+                return Ok(());
+            }
+            anyhow::ensure!(
+                self.disk_now(voter).is_some_and(|now| now.node_id == disk),
+                "the voter has stopped, or has another disk now"
+            );
+            sleep(POLL).await;
+        }
     }
 
     async fn set_voters(&self, voters: BTreeSet<NodeId>) -> anyhow::Result<()> {
@@ -290,7 +308,7 @@ impl Node {
                 }
                 None => {}
             }
-            sleep(FOUNDING_POLL).await;
+            sleep(POLL).await;
         }
     }
 
