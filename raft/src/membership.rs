@@ -188,6 +188,12 @@ impl Node {
     pub async fn remove_voter(self: &Arc<Self>, voter: u64) -> Result<(), MembershipRefusal> {
         let members = Members::of(self);
         let removed = members.disks_of(voter);
+        if removed.is_empty() && self.peer(voter).is_none() {
+            return refuse(
+                "unknown-voter",
+                format!("there is no voter {voter}; `marquee ctl voters` lists them"),
+            );
+        }
         if removed.is_empty() && members.target.is_none() {
             return Ok(());
         }
@@ -198,10 +204,15 @@ impl Node {
         }
         let remaining: BTreeSet<NodeId> = members.voters.difference(&removed).copied().collect();
         let reached = remaining.iter().filter(|id| self.is_reached(**id)).count();
-        if remaining.len() < 2 || reached <= remaining.len() / 2 {
+        if remaining.len() < 2 {
+            return refuse(
+                "too-few-voters",
+                "only one voter would remain; add another voter first".to_owned(),
+            );
+        }
+        if reached <= remaining.len() / 2 {
             let reason = format!(
-                "{reached} of the {} remaining voters answer, too few for a registry that survives a loss; add another \
-                 voter first",
+                "only {reached} of the {} remaining voters answer, which is no majority; start the others first",
                 remaining.len()
             );
             return refuse("too-few-voters", reason);

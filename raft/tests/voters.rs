@@ -107,6 +107,7 @@ async fn voters_leave_and_join_unless_the_registry_could_not_survive_a_loss() {
     let (first, second) = ((leader + 1) % 3, (leader + 2) % 3);
     let id = |voter: usize| voter as u64 + 1;
     assert_eq!(refusal(client.admit_voter(9).await), "unknown-voter");
+    assert_eq!(refusal(client.remove_voter(9).await), "unknown-voter");
     assert_eq!(refusal(client.remove_voter(id(leader)).await), "voter-leads");
 
     client.remove_voter(id(first)).await.unwrap();
