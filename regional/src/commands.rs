@@ -14,6 +14,7 @@ use http::request::Parts;
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
 use serde::Serialize;
 use sha2::{Digest, Sha256};
+use show::vouchers::VoucherCommand;
 use show::{Command, CommandRecord, CommandRequest, KeyUse, Refusal};
 
 use crate::app::App;
@@ -153,8 +154,14 @@ pub async fn send_command(
     request: CommandRequest,
 ) -> Result<CommandOutcome, ErrorResponse> {
     crate::shifts::check_command(app, show, &request).await?;
-    let replaces_payment =
-        matches!(request.command, Command::StartPayment(_) | Command::ChangeSeats(_) | Command::Cancel(_));
+    let replaces_payment = matches!(
+        request.command,
+        Command::StartPayment(_)
+            | Command::ChangeSeats(_)
+            | Command::ChangeItems { .. }
+            | Command::Voucher(VoucherCommand::Request { .. })
+            | Command::Cancel(_)
+    );
     let again = replaces_payment.then(|| request.clone());
     let (mut handle, mut answer) = app.engine.leaders.execute(show, request).await?;
     if let CommandResult::Refused { refusal: Refusal::PaymentUnderWay(payment), .. } = answer

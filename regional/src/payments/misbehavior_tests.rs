@@ -33,6 +33,15 @@ async fn a_customer_who_left_the_banks_page_can_pay_with_another_card() {
     assert_eq!((&all[0]["status"], &all[0]["reason"]), (&json!("failed"), &json!("replaced")));
     assert_eq!(office.provider.totals(), (1000, 0));
 
+    // The customer may also change the order.
+    let held = customer.reserve("7", &["A3"]).await;
+    customer.pay("8", held.id(), WAITING).await;
+    let changed = customer
+        .send("PUT", &format!("/v1/reservations/{}/items", held.id()), "9", json!({"items": []}))
+        .await;
+    assert_eq!(changed.status.as_u16(), 200, "{}", changed.body);
+    assert_eq!(payments(&customer, held.id()).await[0]["reason"], "replaced");
+
     // The customer may also return the seats.
     let held = customer.reserve("4", &["A2"]).await;
     customer.pay("5", held.id(), WAITING).await;
