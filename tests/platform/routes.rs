@@ -187,7 +187,7 @@ async fn fill_ids(
         (_, p) if p.starts_with("/v1/auth/api-keys/") => new_api_key(world).await,
         // Operators' requests, such as a drain, name a region that does not exist, because they would succeed.
         (_, p) if p.starts_with("/v1/regions/") => "nowhere".to_owned(),
-        // A voter that does not exist: the order is refused, or changes nothing.
+        // A voter that does not exist: the order is refused.
         (_, p) if p.starts_with("/v1/voters/") => "999".to_owned(),
         (_, p) => {
             assert!(!p.contains('{'), "{method} {p}: the test has no id for this path");
