@@ -115,7 +115,8 @@ async fn the_service_becomes_ready_routes_by_the_registry_and_stops_gracefully()
     for line in [
         r#"marquee_gateway_upstream_requests_total{result="ok",target_region="us"}"#,
         r#"marquee_http_requests_total{code="200",method="GET",route="/v1/shows/{id}"} 2"#,
-        "marquee_gateway_feed_up 1",
+        // The metric's help text also begins with "1".
+        "\nmarquee_gateway_feed_up 1\n",
         "marquee_rate_limit_fallback_total",
         "marquee_redis_commands_total{result=\"ok\"} 0",
         "marquee_rate_limited_total{class=\"auth\"} 0",
