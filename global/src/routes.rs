@@ -1,8 +1,8 @@
 //! All routes, each with its required permission.
 
+use axum::Router;
 use axum::extract::DefaultBodyLimit;
 use axum::routing::get;
-use axum::{Json, Router};
 use common::authz::Permission::{self, Public, Role, SignedIn};
 use common::authz::Permissions;
 use common::http::guarded;
@@ -101,6 +101,7 @@ pub fn router(app: App) -> anyhow::Result<Router> {
         guarded(documented(), app.authority.clone(), permissions).map_err(anyhow::Error::msg)?;
     document.info.title = "Marquee: accounts, authority and catalogue".into();
     document.info.version = env!("CARGO_PKG_VERSION").into();
-    let document = serde_json::to_value(&document)?;
-    Ok(router.with_state(app).route("/openapi.json", get(async move || Json(document))))
+    let document = axum::body::Bytes::from(serde_json::to_value(&document)?.to_string());
+    let response = ([(http::header::CONTENT_TYPE, "application/json")], document);
+    Ok(router.with_state(app).route("/openapi.json", get(async move || response)))
 }

@@ -234,7 +234,8 @@ async fn serve(config: Config, needs: [Dependency; 4], stop: CancellationToken) 
     tokio::spawn(watch_replication(engine.clone(), replication_ready));
 
     let (router, document) = router(&app)?;
-    let document = document.to_json()?;
+    // Shared and not copied, because every gateway probes this path.
+    let document = axum::body::Bytes::from(document.to_json()?);
     let router = router.route("/openapi.json", get(move || async move { json(document) }));
     let edge = Edge::new("regional", Some(&region))?;
     let ready = shows::rendered_maps(&app, &edge);
@@ -246,7 +247,7 @@ async fn serve(config: Config, needs: [Dependency; 4], stop: CancellationToken) 
     }
 }
 
-fn json(document: String) -> impl axum::response::IntoResponse {
+fn json(document: axum::body::Bytes) -> impl axum::response::IntoResponse {
     ([(http::header::CONTENT_TYPE, "application/json")], document)
 }
 

@@ -19,7 +19,6 @@ use common::Problem;
 use http::uri::PathAndQuery;
 use http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use http_body_util::{BodyExt, Limited};
-use serde_json::Value;
 use utoipa::OpenApi;
 
 use crate::app::{App, Gateway};
@@ -86,8 +85,9 @@ pub async fn serve(State(app): State<App>, headers: HeaderMap) -> Result<Respons
 /// Refreshes the document periodically, for as long as the process runs. While a service is unavailable, the last
 /// complete document stays published.
 pub async fn keep_fresh(app: &Gateway) {
+    let mut merged_from = None;
     loop {
-        let pause = match refresh(app).await {
+        let pause = match refresh(app, &mut merged_from).await {
             Ok(()) => REFRESH_EVERY,
             Err(error) => {
                 tracing::debug!(error = format!("{error:#}"), "cannot refresh the OpenAPI document");
@@ -98,15 +98,21 @@ pub async fn keep_fresh(app: &Gateway) {
     }
 }
 
-async fn refresh(app: &Gateway) -> anyhow::Result<()> {
+/// Merges only documents that differ from `merged_from`, because a merge costs as much as hundreds of requests.
+async fn refresh(app: &Gateway, merged_from: &mut Option<(Bytes, Bytes)>) -> anyhow::Result<()> {
     let regional = &app.directory.own_region().upstream;
-    let (global, regional) =
-        futures::future::try_join(fetch(app, &app.directory.global), fetch(app, regional)).await?;
+    let fetched = futures::future::try_join(fetch(app, &app.directory.global), fetch(app, regional)).await?;
+    if merged_from.as_ref() == Some(&fetched) {
+        return Ok(());
+    }
+    let (global, regional) = (serde_json::from_slice(&fetched.0)?, serde_json::from_slice(&fetched.1)?);
     let merged = merge::merge(serde_json::to_value(OwnApi::openapi())?, global, regional);
-    app.document.publish(Bytes::from(serde_json::to_vec(&merged)?))
+    app.document.publish(Bytes::from(serde_json::to_vec(&merged)?))?;
+    *merged_from = Some(fetched);
+    Ok(())
 }
 
-async fn fetch(app: &Gateway, upstream: &Arc<Upstream>) -> anyhow::Result<Value> {
+async fn fetch(app: &Gateway, upstream: &Arc<Upstream>) -> anyhow::Result<Bytes> {
     let path = PathAndQuery::from_static("/openapi.json");
     let request = OutgoingRequest::new(Method::GET, path, HeaderMap::new());
     let deadline = tokio::time::Instant::now() + FETCH_TIMEOUT;
@@ -115,7 +121,7 @@ async fn fetch(app: &Gateway, upstream: &Arc<Upstream>) -> anyhow::Result<Value>
         let status = response.status();
         anyhow::ensure!(status.is_success(), "{} returned {status}", upstream.label());
         let body = Limited::new(response.into_body(), MAX_DOCUMENT_BYTES).collect().await;
-        Ok(serde_json::from_slice(&body.map_err(|e| anyhow::anyhow!(e))?.to_bytes())?)
+        Ok(body.map_err(|e| anyhow::anyhow!(e))?.to_bytes())
     };
     tokio::time::timeout_at(deadline, read).await?
 }
