@@ -49,6 +49,11 @@ const SALES_PERIOD: Duration = Duration::from_millis(250);
 const MOST_ROWS: usize = 20_000;
 const MOST_SWEPT: i64 = 10_000;
 
+/// The states of shows that another process leads are kept between passes, for this long after their last change and for
+/// at most this many shows. Otherwise each pass of a show that sells would read its whole journal again.
+const FOLD_KEPT_FOR: Duration = Duration::from_secs(120);
+const MOST_FOLDS: usize = 1_000;
+
 pub struct Projector {
     pub pool: Pool,
     pub journal: Journal,
@@ -87,7 +92,18 @@ struct Memory {
     behind: HashMap<ShowId, (u64, Instant)>,
     /// Shows whose position in the table differed from the remembered one.
     moved: Vec<ShowId>,
+    /// Shows that were folded from their journals recently, and when.
+    folds: HashMap<ShowId, (Fold, Instant)>,
 }
+
+/// A show's state, and the hash of the last entry in it.
+struct Fold {
+    state: Show,
+    hash: Vec<u8>,
+}
+
+/// A fold, what the entries after the projected position touched, and their groups for the audit log.
+type Folded = (Fold, Touched, Vec<PositionedRecord>);
 
 /// The content of one transaction.
 #[derive(Default)]
@@ -125,6 +141,7 @@ impl Projector {
     /// this process projects a show only if it has not advanced since the last sweep.
     async fn sweep(&self, memory: &mut Memory) -> anyhow::Result<()> {
         memory.positions.retain(|show, _| self.leaders.get_if_led(*show).is_some());
+        memory.folds.retain(|_, (_, at)| at.elapsed() < FOLD_KEPT_FOR);
         let found = self.journal.ahead_of("projected", MOST_SWEPT).await?;
         self.shows_behind.set(i64::try_from(found.len()).unwrap_or(i64::MAX));
         let (now, before) = (Instant::now(), std::mem::take(&mut memory.behind));
@@ -233,12 +250,16 @@ impl Projector {
         }
         let Some(pending) = self.queue.take(show) else { return };
         memory.positions.remove(&show);
-        match self.fold_journal(show, before).await {
-            Ok(Some((state, touched, audited))) => {
+        let known = memory.folds.remove(&show).map(|(fold, _)| fold);
+        match self.fold_journal(show, before, known).await {
+            Ok(Some((fold, touched, audited))) => {
                 let touched = (before > 0).then_some(&touched);
-                chunk.rows.add(&state, before, touched, true);
-                chunk.rows.add_messages(&state, &audited);
+                chunk.rows.add(&fold.state, before, touched, true);
+                chunk.rows.add_messages(&fold.state, &audited);
                 chunk.taken.push((show, pending));
+                if memory.folds.len() < MOST_FOLDS {
+                    memory.folds.insert(show, (fold, Instant::now()));
+                }
             }
             Ok(None) => {}
             // The next sweep finds the show again.
@@ -259,19 +280,38 @@ impl Projector {
         Ok(audited)
     }
 
-    /// Folds the journal up to its last committed entry. Returns the state, what the entries after `before` touched,
-    /// and their groups for the audit log. `None` if there are no such entries.
+    /// Folds the journal up to its last committed entry, from `known` on if the journal continues it. `None` if no entry
+    /// after `before` is committed.
     async fn fold_journal(
         &self,
         show: ShowId,
         before: u64,
-    ) -> anyhow::Result<Option<(Show, Touched, Vec<PositionedRecord>)>> {
+        known: Option<Fold>,
+    ) -> anyhow::Result<Option<Folded>> {
         let committed = self.journal.committed(show).await?.unwrap_or(0);
         if committed <= before {
             return Ok(None);
         }
-        let (mut state, mut touched, mut audited) = (None, Touched::default(), Vec::new());
-        let mut entries = std::pin::pin!(self.journal.entries(show, 0, committed).await?);
+        // After a region was given up or restored, the journal may have other entries than those in `known`.
+        if let Some(known) = known.filter(|known| known.state.seq <= before)
+            && let Ok(folded) = self.fold_entries(show, Some(known), before, committed).await
+        {
+            return Ok(folded);
+        }
+        self.fold_entries(show, None, before, committed).await
+    }
+
+    async fn fold_entries(
+        &self,
+        show: ShowId,
+        known: Option<Fold>,
+        before: u64,
+        upto: u64,
+    ) -> anyhow::Result<Option<Folded>> {
+        let (mut state, mut hash) = known.map_or((None, Vec::new()), |known| (Some(known.state), known.hash));
+        let from = (state.as_ref().map_or(0, |state| state.seq), hash.clone());
+        let (mut touched, mut audited) = (Touched::default(), Vec::new());
+        let mut entries = std::pin::pin!(self.journal.entries_after(show, from, upto).await?);
         while let Some(entry) = entries.try_next().await? {
             state = Show::fold(state, entry.seq, &entry.groups).map_err(anyhow::Error::msg)?;
             if entry.seq > before {
@@ -282,8 +322,9 @@ impl Projector {
                     self.queue.sends_notices(),
                 ));
             }
+            hash = entry.hash;
         }
-        Ok(state.map(|state| (state, touched, audited)))
+        Ok(state.map(|state| (Fold { state, hash }, touched, audited)))
     }
 
     async fn write(&self, client: &mut Object, memory: &mut Memory, chunk: Chunk) -> anyhow::Result<()> {

@@ -93,3 +93,35 @@ async fn incremental_and_full_projection_give_the_same_read_models() {
     assert_eq!(reservation_rows(&app, id).await, by_steps);
     stop.cancel();
 }
+
+/// A process that does not lead a show continues from its last fold, unless the journal does not continue that.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_show_of_another_process_is_folded_from_the_last_pass_on() {
+    let (_server, url) = database(false).await;
+    let (leader, other) = (process(&url, 1), process(&url, 2));
+    let id = show(&leader.engine).await;
+    let (projector, mut memory) = (crate::projector(&other), super::Memory::default());
+    let client = other.pool.get().await.unwrap();
+    let sell_and_project = async |seat: &str, memory: &mut super::Memory| {
+        leader.engine.leaders.execute(id, reserve_seat(id, seat, None)).await.unwrap();
+        other.projection_queue.add(id);
+        projector.pass(memory).await;
+        client.query_one("SELECT count(*) FROM reservations", &[]).await.unwrap().get::<_, i64>(0)
+    };
+    assert_eq!(sell_and_project("A1", &mut memory).await, 1);
+
+    // A fold from the start would fail at the first entry.
+    let change_format = async |by: i16| {
+        let update = "UPDATE show_journal SET format = format + $1 WHERE seq = 1";
+        assert_eq!(client.execute(update, &[&by]).await.unwrap(), 1);
+    };
+    change_format(100).await;
+    assert_eq!(sell_and_project("A2", &mut memory).await, 2);
+    change_format(-100).await;
+
+    let (fold, _) = memory.folds.get_mut(&id).unwrap();
+    fold.hash[0] ^= 1;
+    assert_eq!(sell_and_project("A3", &mut memory).await, 3);
+    let (fold, _) = &memory.folds[&id];
+    assert_eq!(fold.hash, projector.journal.entry(id, fold.state.seq).await.unwrap().hash);
+}

@@ -120,12 +120,18 @@ impl Journal {
             let row = client.query_opt(select, &[&show.0, &big(after)]).await?;
             before.1 = row.ok_or_else(|| corrupt(show, after, "the entry is missing"))?.get(0);
         }
-        let rows = rows(client, show, after, upto).await?;
-        Ok(rows.map(move |row| {
-            let entry = row?.read(show, before.0, &before.1)?;
-            before = (entry.seq, entry.hash.clone());
-            Ok(entry)
-        }))
+        checked_entries(client, show, before, upto).await
+    }
+
+    /// As [`Self::entries`], after an entry whose number and hash the caller knows. The first item is an error if the
+    /// journal does not continue that entry.
+    pub async fn entries_after(
+        &self,
+        show: ShowId,
+        known: (u64, Vec<u8>),
+        upto: u64,
+    ) -> Result<impl Stream<Item = Result<Decoded, JournalError>> + use<>, JournalError> {
+        checked_entries(self.pool.get().await?, show, known, upto).await
     }
 
     /// The committed entries after `after`.
@@ -255,6 +261,21 @@ async fn read(show: ShowId, from: (u64, Vec<u8>), page: Vec<Stored>) -> Result<V
         Ok(entries)
     };
     if full { tokio::task::spawn_blocking(read).await.expect("decoding does not panic") } else { read() }
+}
+
+/// The entries after the one with the number and hash `before`, each checked against its predecessor.
+async fn checked_entries(
+    client: Object,
+    show: ShowId,
+    mut before: (u64, Vec<u8>),
+    upto: u64,
+) -> Result<impl Stream<Item = Result<Decoded, JournalError>> + use<>, JournalError> {
+    let rows = rows(client, show, before.0, upto).await?;
+    Ok(rows.map(move |row| {
+        let entry = row?.read(show, before.0, &before.1)?;
+        before = (entry.seq, entry.hash.clone());
+        Ok(entry)
+    }))
 }
 
 fn corrupt(show: ShowId, seq: u64, why: impl Into<String>) -> JournalError {
