@@ -232,6 +232,9 @@ pub async fn notice_recipients(
     db: &impl GenericClient,
     ids: &[UserId],
 ) -> Result<HashMap<UserId, NoticeRecipient>> {
+    if ids.is_empty() {
+        return Ok(HashMap::new());
+    }
     let ids: Vec<_> = ids.iter().map(|id| id.0).collect();
     let sql = "SELECT id, sms AND phone_verified, language, email, guest FROM users
                WHERE id = ANY($1) AND NOT disabled AND deleted_at IS NULL";

@@ -38,7 +38,7 @@ pub async fn run(app: App, transport: Option<Arc<Transport>>, stop: Cancellation
     }
     loop {
         if let Some(transport) = &transport {
-            log_failure(drain(&app, transport, Channel::Mail, 1, &stop).await);
+            log_failure(drain(&app, transport, Channel::Mail, &stop).await);
         }
         tokio::select! {
             () = stop.cancelled() => return,
@@ -54,18 +54,20 @@ pub async fn run(app: App, transport: Option<Arc<Transport>>, stop: Cancellation
     }
 }
 
-/// Sends mail about orders, four at a time and apart from other mail, since a popular show brings thousands at
-/// once. Runs until `stop` is cancelled.
+/// Sends mail about orders apart from other mail, since a popular show brings thousands at once. A new mail wakes one of
+/// four workers; the others join within a second if it falls behind. Runs until `stop` is cancelled.
 pub async fn run_orders(app: App, transport: Arc<Transport>, stop: CancellationToken) {
-    loop {
-        let drain = || async { log_failure(drain(&app, &transport, Channel::Order, MAX_BATCH, &stop).await) };
-        tokio::join!(drain(), drain(), drain(), drain());
-        tokio::select! {
-            () = stop.cancelled() => return,
-            () = app.order_mail_sender.notified() => {}
-            () = tokio::time::sleep(POLL) => {}
+    let worker = || async {
+        loop {
+            log_failure(drain(&app, &transport, Channel::Order, &stop).await);
+            tokio::select! {
+                () = stop.cancelled() => return,
+                () = app.order_mail_sender.notified() => {}
+                () = tokio::time::sleep(POLL) => {}
+            }
         }
-    }
+    };
+    tokio::join!(worker(), worker(), worker(), worker());
 }
 
 fn log_failure(drained: Result<()>) {
@@ -74,15 +76,9 @@ fn log_failure(drained: Result<()>) {
     }
 }
 
-/// Sends all due mails, in batches of at most `max_batch`. A temporary failure ends the run, so that a server in
-/// trouble is left alone until the next.
-async fn drain(
-    app: &App,
-    transport: &Transport,
-    channel: Channel,
-    max_batch: usize,
-    stop: &CancellationToken,
-) -> Result<()> {
+/// Sends all due mails. A temporary failure ends the run, so that a server in trouble is left alone until the next.
+async fn drain(app: &App, transport: &Transport, channel: Channel, stop: &CancellationToken) -> Result<()> {
+    let max_batch = if matches!(channel, Channel::Order) { MAX_BATCH } else { 1 };
     let mut limit = max_batch;
     while !stop.is_cancelled() {
         let db = app.db().await?;
@@ -90,7 +86,8 @@ async fn drain(
         if batch.is_empty() {
             break;
         }
-        let users: Vec<_> = batch.iter().filter_map(|claimed| claimed.user).collect();
+        let is_notice = |claimed: &&Claimed| matches!(claimed.kind, Some(Kind::Notice(_)));
+        let users: Vec<_> = batch.iter().filter(is_notice).filter_map(|claimed| claimed.user).collect();
         let recipients = store::notice_recipients(&db, &users).await?;
         drop(db);
         let (started, mut unsent) = (Instant::now(), batch.iter());
@@ -109,6 +106,10 @@ async fn drain(
         outbox::release(&db, &unsent.map(|claimed| claimed.id).collect::<Vec<_>>()).await?;
         if let Some(failed) = stopped_by {
             return failed.map(drop);
+        }
+        // The claim took all due mails, and a later one wakes a worker.
+        if finished.len() == batch.len() && batch.len() < limit {
+            break;
         }
         // With a slow server, most of a large batch would only be released again.
         limit = (finished.len() * 2).clamp(1, max_batch);
