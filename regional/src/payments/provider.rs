@@ -112,6 +112,10 @@ pub trait Provider: Send + Sync {
     fn has_signed(&self, _headers: &HeaderMap, _body: &[u8], _now_secs: i64) -> bool {
         false
     }
+    /// Whether a webhook's event reports a dispute that [`Self::find`] does not return.
+    fn is_dispute_event(&self, event: &serde_json::Value) -> bool {
+        self.name() == ProviderName::Test && event["type"] == "dispute.updated"
+    }
     /// Creates the payment without moving money, and returns the reference that must be committed before the charge.
     /// `None`: the payment's id is sufficient.
     async fn prepare(
@@ -247,7 +251,9 @@ pub(super) fn error_of(status: StatusCode, headers: &HeaderMap) -> Option<Provid
 
 impl HttpProvider {
     pub fn new(url: &str, api_key: Secret, timeout: Duration) -> anyhow::Result<Self> {
-        let client = reqwest::Client::builder().timeout(timeout).connect_timeout(timeout).build()?;
+        // A redirect is an unknown outcome: following it could repeat a charge elsewhere, or turn it into a GET.
+        let client = reqwest::Client::builder().redirect(reqwest::redirect::Policy::none());
+        let client = client.timeout(timeout).connect_timeout(timeout).build()?;
         Ok(Self { client, url: url.trim_end_matches('/').to_owned(), api_key, accounts: BTreeMap::new() })
     }
 

@@ -55,9 +55,7 @@ pub async fn receive(
     let Some(id) = event.pointer(id_pointer).and_then(|id| id.as_str()?.parse::<PaymentId>().ok()) else {
         return Ok(StatusCode::NO_CONTENT);
     };
-    // Only the test provider sends this type. Other events must not cost a query for a dispute.
-    let is_about_dispute = event["type"] == "dispute.updated";
-    match settle(&app, id, is_about_dispute).await {
+    match settle(&app, id, app.provider.is_dispute_event(&event)).await {
         Ok(()) => Ok(StatusCode::NO_CONTENT),
         Err(SettlementError::Leader(LeaderError::NoShow | LeaderError::Archived)) => {
             // If the money is ours, the comparison with the provider finds it.

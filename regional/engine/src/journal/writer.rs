@@ -30,8 +30,8 @@ const MAX_BATCH: usize = 256;
 /// make the batches smaller.
 const OVERLAP: usize = 2;
 
-/// A further statement is sent only for this many bytes of entries. Postgres needs as long to begin and commit a statement
-/// as to write ten small entries, so those wait for the statement in flight.
+/// A further statement is sent only for this many bytes of entries. To begin and commit a statement costs Postgres more than
+/// to write a small entry, so a few of those wait for the statement in flight. The value is an estimate.
 const OVERLAP_BYTES: usize = 8 << 10;
 
 /// The timeout of a statement, after which its outcome is unknown.
