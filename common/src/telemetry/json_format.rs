@@ -105,7 +105,10 @@ impl Visit for MemberWriter<'_> {
     }
 
     fn record_debug(&mut self, field: &Field, value: &dyn Debug) {
-        self.text(field, &format!("{value:?}"));
+        // Enough for ids and most messages, which `format!` would copy several times while it grows.
+        let mut text = String::with_capacity(64);
+        let _ = write!(text, "{value:?}");
+        self.text(field, &text);
     }
 
     fn record_bool(&mut self, field: &Field, value: bool) {

@@ -8,6 +8,12 @@
 local time = redis.call('TIME')
 local now = time[1] * 1000000 + time[2]
 
+-- Each bucket is read and written once, however many requests of the call have it.
+local stored, counted = {}, {}
+for i, value in ipairs(redis.call('MGET', unpack(KEYS))) do
+  stored[KEYS[i]] = value and tonumber(value)
+end
+
 local function decide(first_key, count, tokens, first_arg)
   local next_full_at, until_full = {}, {}
   local tightest, least_left, longest = 1, nil, 0
@@ -15,7 +21,7 @@ local function decide(first_key, count, tokens, first_arg)
     local interval = tonumber(ARGV[first_arg + 2 * i - 2])
     local max_tokens = tonumber(ARGV[first_arg + 2 * i - 1])
     local burst = interval * max_tokens
-    local full_at = tonumber(redis.call('GET', KEYS[first_key + i - 1]) or now)
+    local full_at = stored[KEYS[first_key + i - 1]] or now
     -- After the clock was set back, a caller is locked out for the time of one whole burst at most.
     full_at = math.max(now, math.min(full_at, now + burst))
     until_full[i] = full_at - now
@@ -33,8 +39,8 @@ local function decide(first_key, count, tokens, first_arg)
     return 0, tightest, 0, longest, until_full[tightest]
   end
   for i = 1, count do
-    local lifetime_ms = math.ceil((next_full_at[i] - now) / 1000)
-    redis.call('SET', KEYS[first_key + i - 1], string.format('%.0f', next_full_at[i]), 'PX', lifetime_ms)
+    local bucket = KEYS[first_key + i - 1]
+    stored[bucket], counted[bucket] = next_full_at[i], true
   end
   return 1, tightest, least_left, 0, next_full_at[tightest] - now
 end
@@ -47,5 +53,9 @@ while key <= #KEYS do
   local at = #answers
   answers[at + 1], answers[at + 2], answers[at + 3], answers[at + 4], answers[at + 5] = allowed, which, left, wait, full
   key, arg = key + count, arg + 2 + 2 * count
+end
+for bucket in pairs(counted) do
+  local lifetime_ms = math.ceil((stored[bucket] - now) / 1000)
+  redis.call('SET', bucket, string.format('%.0f', stored[bucket]), 'PX', lifetime_ms)
 end
 return answers
