@@ -49,10 +49,11 @@ const SALES_PERIOD: Duration = Duration::from_millis(250);
 const MOST_ROWS: usize = 20_000;
 const MOST_SWEPT: i64 = 10_000;
 
-/// The states of shows that another process leads are kept between passes, for this long after their last change and for
-/// at most this many shows. Otherwise each pass of a show that sells would read its whole journal again.
-const FOLD_KEPT_FOR: Duration = Duration::from_secs(120);
-const MOST_FOLDS: usize = 1_000;
+/// The states of shows that another process leads are kept between passes, for this long after their last change.
+/// Otherwise each pass of a show that sells would read its whole journal again.
+const FOLD_KEPT_FOR: Duration = Duration::from_secs(60);
+/// The maximum of seats and entries in all kept states together. A thousand shows of 300 seats take about 50 MiB.
+const MAX_FOLDS_SIZE: u64 = 500_000;
 
 pub struct Projector {
     pub pool: Pool,
@@ -100,6 +101,16 @@ struct Memory {
 struct Fold {
     state: Show,
     hash: Vec<u8>,
+}
+
+impl Memory {
+    fn keep(&mut self, show: ShowId, fold: Fold) {
+        let size = |fold: &Fold| u64::from(fold.state.plan.seats()) + fold.state.seq;
+        let kept: u64 = self.folds.values().map(|(fold, _)| size(fold)).sum();
+        if kept + size(&fold) <= MAX_FOLDS_SIZE {
+            self.folds.insert(show, (fold, Instant::now()));
+        }
+    }
 }
 
 /// A fold, what the entries after the projected position touched, and their groups for the audit log.
@@ -250,16 +261,13 @@ impl Projector {
         }
         let Some(pending) = self.queue.take(show) else { return };
         memory.positions.remove(&show);
-        let known = memory.folds.remove(&show).map(|(fold, _)| fold);
-        match self.fold_journal(show, before, known).await {
+        match self.fold_journal(memory, show, before).await {
             Ok(Some((fold, touched, audited))) => {
                 let touched = (before > 0).then_some(&touched);
                 chunk.rows.add(&fold.state, before, touched, true);
                 chunk.rows.add_messages(&fold.state, &audited);
                 chunk.taken.push((show, pending));
-                if memory.folds.len() < MOST_FOLDS {
-                    memory.folds.insert(show, (fold, Instant::now()));
-                }
+                memory.keep(show, fold);
             }
             Ok(None) => {}
             // The next sweep finds the show again.
@@ -280,23 +288,26 @@ impl Projector {
         Ok(audited)
     }
 
-    /// Folds the journal up to its last committed entry, from `known` on if the journal continues it. `None` if no entry
-    /// after `before` is committed.
+    /// Folds the journal up to its last committed entry, from the kept state on if the journal continues it. `None` if no
+    /// entry after `before` is committed.
     async fn fold_journal(
         &self,
+        memory: &mut Memory,
         show: ShowId,
         before: u64,
-        known: Option<Fold>,
     ) -> anyhow::Result<Option<Folded>> {
         let committed = self.journal.committed(show).await?.unwrap_or(0);
         if committed <= before {
             return Ok(None);
         }
-        // After a region was given up or restored, the journal may have other entries than those in `known`.
-        if let Some(known) = known.filter(|known| known.state.seq <= before)
-            && let Ok(folded) = self.fold_entries(show, Some(known), before, committed).await
-        {
-            return Ok(folded);
+        if let Some((kept, _)) = memory.folds.remove(&show).filter(|(kept, _)| kept.state.seq <= before) {
+            match self.fold_entries(show, Some(kept), before, committed).await {
+                Ok(folded) => return Ok(folded),
+                // After a region was given up or restored, the journal may have other entries than the kept state.
+                Err(error) => {
+                    tracing::debug!(%show, error = %format!("{error:#}"), "folding from the first entry")
+                }
+            }
         }
         self.fold_entries(show, None, before, committed).await
     }

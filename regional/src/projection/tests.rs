@@ -110,6 +110,9 @@ async fn a_show_of_another_process_is_folded_from_the_last_pass_on() {
     };
     assert_eq!(sell_and_project("A1", &mut memory).await, 1);
 
+    let (first, _) = &memory.folds[&id];
+    let (first_state, first_hash) = (first.state.clone(), first.hash.clone());
+
     // A fold from the start would fail at the first entry.
     let change_format = async |by: i16| {
         let update = "UPDATE show_journal SET format = format + $1 WHERE seq = 1";
@@ -119,9 +122,11 @@ async fn a_show_of_another_process_is_folded_from_the_last_pass_on() {
     assert_eq!(sell_and_project("A2", &mut memory).await, 2);
     change_format(-100).await;
 
-    let (fold, _) = memory.folds.get_mut(&id).unwrap();
-    fold.hash[0] ^= 1;
+    // The kept state has the number of the last entry, but a history without the second reservation.
+    let (kept, _) = memory.folds.get_mut(&id).unwrap();
+    let seq = kept.state.seq;
+    (kept.state, kept.hash) = (first_state, first_hash);
+    kept.state.seq = seq;
     assert_eq!(sell_and_project("A3", &mut memory).await, 3);
-    let (fold, _) = &memory.folds[&id];
-    assert_eq!(fold.hash, projector.journal.entry(id, fold.state.seq).await.unwrap().hash);
+    assert_eq!(memory.folds[&id].0.state.reservations.len(), 3);
 }
