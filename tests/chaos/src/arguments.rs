@@ -30,6 +30,8 @@ pub struct Arguments {
     pub keep: Option<PathBuf>,
     /// Run this Prometheus program beside the platform, and check its alerts.
     pub prometheus: Option<PathBuf>,
+    /// The run fails if a show cannot be sold for longer than this.
+    pub max_outage: Option<Duration>,
 }
 
 /// The duration within the test suite, which shares the machine with other tests.
@@ -55,6 +57,7 @@ impl Arguments {
             wanted: false,
             keep: None,
             prometheus: None,
+            max_outage: None,
         };
         let (mut words, mut rate, mut seed) = (words.iter(), None, None);
         while let Some(word) = words.next() {
@@ -76,6 +79,7 @@ impl Arguments {
                 "--loopback" => arguments.loopback = true,
                 "--program" => arguments.program = Some(value()?.into()),
                 "--prometheus" => arguments.prometheus = Some(value()?.into()),
+                "--max-outage" => arguments.max_outage = Some(Duration::from_secs(value()?.parse()?)),
                 "--only" => arguments.only = Some(value()?.clone()),
                 "--keep" => arguments.keep = Some(value()?.into()),
                 // Arguments of the test harness.
@@ -92,7 +96,7 @@ impl Arguments {
                     Some(("--test-threads" | "--skip" | "--format" | "--color", _)) => {}
                     _ => bail!(
                         "unknown argument `{other}`; use --minutes, --seconds, --seed, --rate, --out, --only, --keep, \
-                         --figures, --loopback, --program, --prometheus"
+                         --figures, --loopback, --program, --prometheus, --max-outage"
                     ),
                 },
             }

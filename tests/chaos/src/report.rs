@@ -43,15 +43,17 @@ pub struct Impact {
 }
 
 /// The longest time from the start of an attempt without a response to the next response about the same show.
+/// Reads do not count, because a show that cannot be sold still serves its seat map.
 /// `until`: when the next fault began, or when the last attempt ended.
 fn longest_outage(from: Duration, until: Duration, attempts: &[Attempt]) -> Duration {
     let mut answers: BTreeMap<ShowId, Vec<Duration>> = BTreeMap::new();
     let is_answered = |attempt: &&Attempt| !matches!(attempt.outcome, Outcome::Unknown { .. });
-    for attempt in attempts.iter().filter(is_answered) {
+    let writes = || attempts.iter().filter(|attempt| attempt.kind != Kind::ReadSeats);
+    for attempt in writes().filter(is_answered) {
         answers.entry(attempt.show).or_default().push(attempt.end);
     }
     answers.values_mut().for_each(|ends| ends.sort_unstable());
-    let unanswered = attempts.iter().filter(|attempt| !is_answered(attempt));
+    let unanswered = writes().filter(|attempt| !is_answered(attempt));
     let outage = |attempt: &Attempt| {
         let ends = answers.get(&attempt.show).map_or(&[][..], Vec::as_slice);
         let next = ends.get(ends.partition_point(|end| *end < attempt.start)).copied();
@@ -114,6 +116,14 @@ fn seconds(time: Option<Duration>) -> String {
 }
 
 impl Report<'_> {
+    /// Each fault, and its effects until the next one began.
+    pub fn impacts(&self) -> impl Iterator<Item = (&InjectedFault, Impact)> {
+        self.faults.iter().enumerate().map(|(no, fault)| {
+            let until = self.faults.get(no + 1).map_or(Duration::MAX, |next| next.begun);
+            (fault, impact(fault, until, self.attempts))
+        })
+    }
+
     pub fn to_markdown(&self) -> String {
         let mut text = String::new();
         // Writing to a string cannot fail.
@@ -181,9 +191,7 @@ impl Report<'_> {
             "| at | fault | lasted | shows | ok | refused | unknown | first success | of the last show | shows without | longest outage of a show |"
         )?;
         writeln!(out, "| --: | --- | --: | --: | --: | --: | --: | --: | --: | --: | --: |")?;
-        for (no, fault) in self.faults.iter().enumerate() {
-            let until = self.faults.get(no + 1).map_or(Duration::MAX, |next| next.begun);
-            let seen = impact(fault, until, self.attempts);
+        for (fault, seen) in self.impacts() {
             let lasted = fault.ended.saturating_sub(fault.begun);
             writeln!(
                 out,
@@ -269,6 +277,7 @@ mod tests {
             attempt(0, 15, 16, ok()),
             attempt(1, 11, 13, Outcome::Refused { code: "seats-unavailable".into() }),
             attempt(2, 12, 13, unknown()),
+            Attempt { kind: Kind::ReadSeats, ..attempt(2, 14, 15, ok()) },
             attempt(2, 30, 31, ok()),
         ];
         let planned = Planned { at: secs(10), lasts: secs(5), fault: Fault::KillRegion(0) };

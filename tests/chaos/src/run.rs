@@ -245,6 +245,18 @@ async fn on_platform(
     if !sold {
         bail!("nothing was sold, so nothing was tested");
     }
+    if let Some((fault, seen)) = report.impacts().max_by_key(|(_, seen)| seen.outage) {
+        let worst = format!(
+            "the longest outage of a show was {:.1} s, after {}",
+            seen.outage.as_secs_f64(),
+            fault.name
+        );
+        ensure!(
+            arguments.max_outage.is_none_or(|max| seen.outage <= max),
+            "{worst}, which is above --max-outage"
+        );
+        print_progress(&worst);
+    }
     if let Some(prometheus) = prometheus {
         let wrong = prometheus.check(&happened, load.record.now()).await?;
         ensure!(wrong.is_empty(), "the monitoring is wrong:\n{}", wrong.join("\n"));
