@@ -94,7 +94,7 @@ pub async fn walk(world: Arc<World>) {
         wait_until("the show to have three replicas", RECOVERY_DEADLINE, whole).await;
     }
 
-    step(&format!("every show has three replicas again after {:?}", returned.elapsed()));
+    step(&format!("every replica of the returned regions has recovered after {:?}", returned.elapsed()));
 
     step("kills the region that sold alone: the others have everything it sold");
     kill(world, SURVIVOR, Some("postgres")).await;

@@ -74,6 +74,7 @@ pub fn outgoing(
     // The services rely on this header, so a value sent by the caller or a proxy must not remain.
     match address.peer_trusted {
         true => set(X_REAL_IP, &address.ip.to_string()),
+        // The chain of an untrusted peer is only its own address, already formatted.
         false => set(X_REAL_IP, &address.forwarded_for),
     }
     set(REQUEST_ID, &id.0);

@@ -114,7 +114,7 @@ pub trait Provider: Send + Sync {
     }
     /// Whether a webhook's event reports a dispute that [`Self::find`] does not return.
     fn is_dispute_event(&self, event: &serde_json::Value) -> bool {
-        self.name() == ProviderName::Test && event["type"] == "dispute.updated"
+        event["type"] == "dispute.updated"
     }
     /// Creates the payment without moving money, and returns the reference that must be committed before the charge.
     /// `None`: the payment's id is sufficient.

@@ -196,6 +196,10 @@ impl Provider for Stripe {
         }
     }
 
+    fn is_dispute_event(&self, _event: &serde_json::Value) -> bool {
+        false
+    }
+
     /// The account does not matter, because a webhook only causes a query.
     fn has_signed(&self, headers: &HeaderMap, body: &[u8], now_secs: i64) -> bool {
         let header =
