@@ -29,8 +29,7 @@ pub struct Decision {
 }
 
 pub fn buckets(limits: &Limits, class: Class, caller: &Caller) -> Vec<Bucket> {
-    let bucket =
-        |name: &str, key: &str, rate| Bucket { key: ["marquee:limit:", name, ":", key].concat(), rate };
+    let bucket = |name: &str, key: &str, rate| Bucket { key: format!("marquee:limit:{name}:{key}"), rate };
     let address = counted_network_key(caller.address.ip);
     let (per_user, per_address) = match class {
         Class::Auth => return vec![bucket("auth", &address, limits.auth_per_address)],

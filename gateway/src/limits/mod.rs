@@ -7,7 +7,6 @@ mod bucket;
 mod local;
 mod shared;
 
-use std::fmt::{self, Write};
 use std::time::Duration;
 
 use common::Problem;
@@ -82,17 +81,14 @@ pub fn too_many_requests(decision: &Decision) -> Problem {
 pub fn add_headers(headers: &mut HeaderMap, class: Class, decision: &Decision) {
     let Rate { per_sec, burst } = decision.rate;
     let (name, window_secs) = (class.as_str(), burst.div_ceil(per_sec.max(1)).max(1));
-    let mut text = String::with_capacity(64);
-    let mut add = |name: HeaderName, value: fmt::Arguments<'_>| {
-        text.clear();
+    let policy = format!("\"{name}\";q={burst};w={window_secs}");
+    let state = format!("\"{name}\";r={};t={}", decision.remaining, secs_rounded_up(decision.full_after));
+    for (name, text) in [(RATELIMIT_POLICY, policy), (RATELIMIT, state)] {
         // The headers of a service that has a limit of its own are kept.
-        if let (Ok(()), Ok(value)) = (text.write_fmt(value), HeaderValue::from_str(&text)) {
+        if let Ok(value) = HeaderValue::from_str(&text) {
             headers.entry(name).or_insert(value);
         }
-    };
-    let full_after_secs = secs_rounded_up(decision.full_after);
-    add(RATELIMIT_POLICY, format_args!("\"{name}\";q={burst};w={window_secs}"));
-    add(RATELIMIT, format_args!("\"{name}\";r={};t={full_after_secs}", decision.remaining));
+    }
 }
 
 fn secs_rounded_up(duration: Duration) -> u32 {

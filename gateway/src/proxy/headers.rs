@@ -1,7 +1,7 @@
 //! Which headers are forwarded and which end at the gateway (RFC 9110 §7.6).
 
 use common::address::X_REAL_IP;
-use common::http::{REQUEST_ID, RequestId, TRACEPARENT};
+use common::http::{DEADLINE, REGION, REQUEST_ID, RequestId, TRACEPARENT};
 use common::telemetry::Trace;
 use http::{HeaderMap, HeaderName, HeaderValue, header};
 
@@ -10,41 +10,36 @@ use crate::address::{ClientAddress, X_FORWARDED_FOR};
 const IDEMPOTENCY_KEY: HeaderName = HeaderName::from_static("idempotency-key");
 const REPLAYED: HeaderName = HeaderName::from_static("idempotent-replayed");
 
-/// The number of headers that the gateway adds to a response: limits, security, id, region and CORS.
-const ADDED_TO_RESPONSE: usize = 12;
+/// Headers that apply to a single connection.
+const HOP_BY_HOP: [HeaderName; 9] = [
+    header::CONNECTION,
+    HeaderName::from_static("keep-alive"),
+    HeaderName::from_static("proxy-connection"),
+    header::PROXY_AUTHENTICATE,
+    header::PROXY_AUTHORIZATION,
+    header::TE,
+    header::TRAILER,
+    header::TRANSFER_ENCODING,
+    header::UPGRADE,
+];
 
-/// Whether the header applies to a single connection.
-fn is_hop_by_hop(name: &HeaderName) -> bool {
-    matches!(
-        name.as_str(),
-        "connection"
-            | "keep-alive"
-            | "proxy-connection"
-            | "proxy-authenticate"
-            | "proxy-authorization"
-            | "te"
-            | "trailer"
-            | "transfer-encoding"
-            | "upgrade"
-    )
-}
+/// Headers that proxies add. They are forwarded only if a trusted proxy sent them.
+const PROXY_HEADERS: [HeaderName; 4] = [
+    header::FORWARDED,
+    HeaderName::from_static("x-forwarded-host"),
+    HeaderName::from_static("x-forwarded-proto"),
+    HeaderName::from_static("x-forwarded-port"),
+];
 
-/// Whether proxies add the header. It is forwarded only if a trusted proxy sent it.
-fn is_from_proxy(name: &HeaderName) -> bool {
-    matches!(name.as_str(), "forwarded" | "x-forwarded-host" | "x-forwarded-proto" | "x-forwarded-port")
-}
-
-/// Removes the hop-by-hop headers, those that `Connection` lists, and those for which `also` holds. A message has
-/// fewer headers than there are unwanted names, so its own names are tested.
-fn remove_hop_by_hop(headers: &mut HeaderMap, also: impl Fn(&HeaderName) -> bool) {
-    let listed = headers
+fn remove_hop_by_hop(headers: &mut HeaderMap) {
+    let listed: Vec<HeaderName> = headers
         .get_all(header::CONNECTION)
         .iter()
         .filter_map(|value| value.to_str().ok())
         .flat_map(|value| value.split(','))
-        .filter_map(|name| name.trim().parse().ok());
-    let present = headers.keys().filter(|name| is_hop_by_hop(name) || also(name)).cloned();
-    for name in present.chain(listed).collect::<Vec<HeaderName>>() {
+        .filter_map(|name| name.trim().parse().ok())
+        .collect();
+    for name in listed.iter().chain(&HOP_BY_HOP) {
         headers.remove(name);
     }
 }
@@ -58,13 +53,23 @@ pub fn outgoing(
     trace: &Trace,
     is_streamed: bool,
 ) -> HeaderMap {
-    remove_hop_by_hop(&mut headers, |name| match name.as_str() {
-        // The client sets `Host` and the remaining deadline for each call. The gateway itself has answered `Expect` and
-        // evaluated `X-Region`. The API has no cookies; those of `/session` contain tokens.
-        "host" | "x-deadline-ms" | "expect" | "x-region" | "cookie" => true,
-        "content-length" => !is_streamed,
-        _ => !address.peer_trusted && is_from_proxy(name),
-    });
+    remove_hop_by_hop(&mut headers);
+    // The client sets `Host` and the remaining deadline for each call. The gateway itself has answered `Expect` and
+    // evaluated `X-Region`.
+    headers.remove(header::HOST);
+    headers.remove(header::EXPECT);
+    headers.remove(&REGION);
+    headers.remove(&DEADLINE);
+    // The API has no cookies; those of `/session` contain tokens.
+    headers.remove(header::COOKIE);
+    if !is_streamed {
+        headers.remove(header::CONTENT_LENGTH);
+    }
+    if !address.peer_trusted {
+        for name in &PROXY_HEADERS {
+            headers.remove(name);
+        }
+    }
     let mut set = |name: HeaderName, value: &str| {
         if let Ok(value) = HeaderValue::from_str(value) {
             headers.insert(name, value);
@@ -72,11 +77,7 @@ pub fn outgoing(
     };
     set(X_FORWARDED_FOR, &address.forwarded_for);
     // The services rely on this header, so a value sent by the caller or a proxy must not remain.
-    match address.peer_trusted {
-        true => set(X_REAL_IP, &address.ip.to_string()),
-        // The chain of an untrusted peer is only its own address, already formatted.
-        false => set(X_REAL_IP, &address.forwarded_for),
-    }
+    set(X_REAL_IP, &address.ip.to_string());
     set(REQUEST_ID, &id.0);
     set(TRACEPARENT, &trace.header());
     headers
@@ -101,9 +102,9 @@ pub fn without_replay_mark(mut response: axum::response::Response) -> axum::resp
 
 /// Removes the headers of a service's response that the caller must not receive.
 pub fn filter_response(headers: &mut HeaderMap) {
-    // An outer layer of the gateway sets the id.
-    remove_hop_by_hop(headers, |name| *name == REQUEST_ID);
-    headers.reserve(ADDED_TO_RESPONSE);
+    remove_hop_by_hop(headers);
+    // An outer layer of the gateway sets it.
+    headers.remove(&REQUEST_ID);
 }
 
 /// Adds to `Allow` the methods that another service handles at the same path.
