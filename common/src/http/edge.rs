@@ -130,7 +130,7 @@ fn new_request_id() -> String {
     let now = SystemTime::now().duration_since(SystemTime::UNIX_EPOCH).unwrap_or_default();
     let millis = u64::try_from(now.as_millis()).unwrap_or(u64::MAX);
     let id = uuid::Builder::from_unix_timestamp_millis(millis, &rand::random()).into_uuid();
-    ["req_", id.simple().encode_lower(&mut uuid::Uuid::encode_buffer())].concat()
+    format!("req_{}", id.simple())
 }
 
 /// The caller's request id if it is valid, else a new one, as a header value.

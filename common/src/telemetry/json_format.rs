@@ -105,10 +105,7 @@ impl Visit for MemberWriter<'_> {
     }
 
     fn record_debug(&mut self, field: &Field, value: &dyn Debug) {
-        // Enough for ids and most messages, which `format!` would copy several times while it grows.
-        let mut text = String::with_capacity(64);
-        let _ = write!(text, "{value:?}");
-        self.text(field, &text);
+        self.text(field, &format!("{value:?}"));
     }
 
     fn record_bool(&mut self, field: &Field, value: bool) {

@@ -82,8 +82,7 @@ impl Trace {
     }
 
     pub fn header(&self) -> String {
-        let (mut trace, mut span) = ([0; 32], [0; 32]);
-        ["00-", hex(self.trace, 32, &mut trace), "-", hex(self.span.into(), 16, &mut span), "-01"].concat()
+        format!("00-{:032x}-{:016x}-01", self.trace, self.span)
     }
 }
 
@@ -94,13 +93,8 @@ struct Hex {
 
 impl Display for Hex {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(hex(self.number, self.digits, &mut [0; 32]))
+        write!(f, "{:0width$x}", self.number, width = self.digits)
     }
-}
-
-/// The last `digits` hex digits of a number. Every request needs several, and padding with `{:032x}` is slow.
-fn hex(number: u128, digits: usize, buffer: &mut [u8; 32]) -> &str {
-    &data_encoding::HEXLOWER.encode_mut_str(&number.to_be_bytes(), buffer)[32 - digits..]
 }
 
 fn new_span() -> u64 {
