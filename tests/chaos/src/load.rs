@@ -348,7 +348,9 @@ async fn outcome(
     };
     let (status, headers) = (answer.status(), answer.headers().clone());
     let Ok(bytes) = answer.bytes().await else { return unknown("incomplete response") };
-    let body: Value = serde_json::from_slice(&bytes).unwrap_or_default();
+    // No check reads a seat map, and parsing them took a seventh of a slow machine from the platform.
+    let is_seat_map = kind == Kind::ReadSeats && status.is_success();
+    let body = if is_seat_map { Value::Null } else { serde_json::from_slice(&bytes).unwrap_or_default() };
     *action_url = body["action"]["url"].as_str().map(str::to_owned);
     let header = |name: &str| headers.get(name).and_then(|value| value.to_str().ok());
     let done = |id: &Value, status: &Value| Outcome::Ok {
