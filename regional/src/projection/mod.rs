@@ -23,16 +23,16 @@ use std::time::{Duration, Instant};
 use common::ShowId;
 use deadpool_postgres::{Object, Pool};
 use engine::journal::Journal;
-use engine::leaders::{Projection, ShowLeaders};
+use engine::leaders::{Projection, ShowHandle, ShowLeaders};
 use futures::TryStreamExt;
 use jiff::Timestamp;
 use prometheus::IntGauge;
+use replication::Ballot;
 use show::{CommandRecord, Show};
 use tokio_util::sync::CancellationToken;
 
-use crate::audit::PositionedRecord;
 pub use queue::ProjectionQueue;
-use queue::{Pending, Touched};
+use queue::{Pending, Span};
 use rows::Rows;
 
 /// How often the projector searches for shows whose commits it was not notified of.
@@ -48,12 +48,6 @@ const SALES_PERIOD: Duration = Duration::from_millis(250);
 /// The maximum number of rows in one transaction, and of shows that one sweep returns.
 const MOST_ROWS: usize = 20_000;
 const MOST_SWEPT: i64 = 10_000;
-
-/// The states of shows that another process leads are kept between passes, for this long after their last change.
-/// Otherwise each pass of a show that sells would read its whole journal again.
-const FOLD_KEPT_FOR: Duration = Duration::from_secs(60);
-/// The maximum of seats and entries in all kept states together. A thousand shows of 300 seats take about 50 MiB.
-const MAX_FOLDS_SIZE: u64 = 500_000;
 
 pub struct Projector {
     pub pool: Pool,
@@ -93,28 +87,10 @@ struct Memory {
     behind: HashMap<ShowId, (u64, Instant)>,
     /// Shows whose position in the table differed from the remembered one.
     moved: Vec<ShowId>,
-    /// Shows that were folded from their journals recently, and when.
-    folds: HashMap<ShowId, (Fold, Instant)>,
 }
 
-/// A show's state, and the hash of the last entry in it.
-struct Fold {
-    state: Show,
-    hash: Vec<u8>,
-}
-
-impl Memory {
-    fn keep(&mut self, show: ShowId, fold: Fold) {
-        let size = |fold: &Fold| u64::from(fold.state.plan.seats()) + fold.state.seq;
-        let kept: u64 = self.folds.values().map(|(fold, _)| size(fold)).sum();
-        if kept + size(&fold) <= MAX_FOLDS_SIZE {
-            self.folds.insert(show, (fold, Instant::now()));
-        }
-    }
-}
-
-/// A fold, what the entries after the projected position touched, and their groups for the audit log.
-type Folded = (Fold, Touched, Vec<PositionedRecord>);
+/// A show's state, the ballot of its last entry, and the entries after the projected position.
+type Folded = (Show, Ballot, Span);
 
 /// The content of one transaction.
 #[derive(Default)]
@@ -152,7 +128,7 @@ impl Projector {
     /// this process projects a show only if it has not advanced since the last sweep.
     async fn sweep(&self, memory: &mut Memory) -> anyhow::Result<()> {
         memory.positions.retain(|show, _| self.leaders.get_if_led(*show).is_some());
-        memory.folds.retain(|_, (_, at)| at.elapsed() < FOLD_KEPT_FOR);
+        self.leaders.replay_cache().expire(tokio::time::Instant::now());
         let found = self.journal.ahead_of("projected", MOST_SWEPT).await?;
         self.shows_behind.set(i64::try_from(found.len()).unwrap_or(i64::MAX));
         let (now, before) = (Instant::now(), std::mem::take(&mut memory.behind));
@@ -237,37 +213,23 @@ impl Projector {
     async fn collect(&self, memory: &mut Memory, show: ShowId, chunk: &mut Chunk) {
         let before = memory.positions.get(&show).copied().unwrap_or(0);
         if let Some(handle) = self.leaders.get_if_led(show) {
-            // Holding the state's lock guarantees that the pending changes match the state.
-            let unaudited = handle.read(|state| {
-                let pending = self.queue.take(show)?;
-                // A process that has been replaced as leader without noticing may be behind the tables.
-                if state.seq > before || (state.seq == before && pending.span.is_none()) {
-                    return chunk.add(state, before, pending);
-                }
-                None
-            });
-            let Some(upto) = unaudited else { return };
-            match self.audited(show, before, upto).await {
-                Ok(audited) => handle.read(|state| chunk.rows.add_messages(state, &audited)),
-                // The next sweep finds the show again.
-                Err(error) => {
-                    tracing::error!(%show, error = %format!("{error:#}"), "cannot read a journal's audit lines");
-                    chunk.rows.remove(show);
-                    chunk.taken.retain(|(taken, _)| *taken != show);
-                    memory.positions.remove(&show);
-                }
+            // The next sweep finds the show again.
+            if let Err(error) = self.collect_led(&handle, show, before, chunk).await {
+                tracing::error!(%show, error = %format!("{error:#}"), "cannot update read models");
+                chunk.rows.remove(show);
+                chunk.taken.retain(|(taken, _)| *taken != show);
+                memory.positions.remove(&show);
             }
             return;
         }
         let Some(pending) = self.queue.take(show) else { return };
         memory.positions.remove(&show);
-        match self.fold_journal(memory, show, before).await {
-            Ok(Some((fold, touched, audited))) => {
-                let touched = (before > 0).then_some(&touched);
-                chunk.rows.add(&fold.state, before, touched, true);
-                chunk.rows.add_messages(&fold.state, &audited);
+        match self.fold_journal(show, before).await {
+            Ok(Some((state, ballot, span))) => {
+                chunk.rows.add(&state, before, (before > 0).then_some(&span.touched), true);
+                chunk.rows.add_messages(&state, &span.audited);
                 chunk.taken.push((show, pending));
-                memory.keep(show, fold);
+                self.leaders.replay_cache().keep(show, ballot, state);
             }
             Ok(None) => {}
             // The next sweep finds the show again.
@@ -275,67 +237,96 @@ impl Projector {
         }
     }
 
-    /// Reads the groups for the audit log from the journal's entries after `before`, up to `upto`.
-    async fn audited(&self, show: ShowId, before: u64, upto: u64) -> anyhow::Result<Vec<PositionedRecord>> {
-        let (mut audited, mut last) = (Vec::new(), before);
-        let mut entries = std::pin::pin!(self.journal.entries(show, before, upto).await?);
-        while let Some(entry) = entries.try_next().await? {
-            last = entry.seq;
-            audited.extend(records::relevant_records(entry.seq, &entry.groups, self.queue.sends_notices()));
-        }
-        // An entry may be committed by a majority of the regions before this region's store has it.
-        anyhow::ensure!(last == upto, "the journal ends at {last} here, but {upto} is committed");
-        Ok(audited)
-    }
-
-    /// Folds the journal up to its last committed entry, from the kept state on if the journal continues it. `None` if no
-    /// entry after `before` is committed.
-    async fn fold_journal(
+    async fn collect_led(
         &self,
-        memory: &mut Memory,
+        handle: &ShowHandle,
         show: ShowId,
         before: u64,
-    ) -> anyhow::Result<Option<Folded>> {
+        chunk: &mut Chunk,
+    ) -> anyhow::Result<()> {
+        // After a takeover the queue lacks the last entries of the former leader. Without them, all rows of the show
+        // would be written again, at the time when its customers are already waiting.
+        let incomplete = handle.read(|state| {
+            let is_behind = (1..state.seq).contains(&before);
+            is_behind.then(|| Some((self.queue.take_incomplete(show, before)?.since, state.seq)))?
+        });
+        if let Some((since, upto)) = incomplete {
+            let span = self.read_span(show, before, upto).await?;
+            self.queue.put_back(show, Pending { span: Some(span), since });
+        }
+        // Holding the state's lock guarantees that the pending changes match the state.
+        let unaudited = handle.read(|state| {
+            let pending = self.queue.take(show)?;
+            // A process that has been replaced as leader without noticing may be behind the tables.
+            if state.seq > before || (state.seq == before && pending.span.is_none()) {
+                return chunk.add(state, before, pending);
+            }
+            None
+        });
+        if let Some(upto) = unaudited {
+            let span = self.read_span(show, before, upto).await?;
+            handle.read(|state| chunk.rows.add_messages(state, &span.audited));
+        }
+        Ok(())
+    }
+
+    /// Reads what the journal's entries after `after`, up to `upto`, touched, and their groups for the audit log.
+    async fn read_span(&self, show: ShowId, after: u64, upto: u64) -> anyhow::Result<Span> {
+        let mut span = Span::empty(after);
+        let mut entries = std::pin::pin!(self.journal.entries(show, after, upto).await?);
+        while let Some(entry) = entries.try_next().await? {
+            span.add(&entry, self.queue.sends_notices());
+        }
+        // An entry may be committed by a majority of the regions before this region's store has it.
+        anyhow::ensure!(span.upto == upto, "the journal ends at {} here, but {upto} is committed", span.upto);
+        // The show may be in the queue because the tables rejected a new row as a duplicate.
+        span.touched.assume_rows_exist();
+        Ok(span)
+    }
+
+    /// Folds the journal up to its last committed entry, from a cached state on if the journal contains that. `None` if no
+    /// entry after `before` is committed.
+    async fn fold_journal(&self, show: ShowId, before: u64) -> anyhow::Result<Option<Folded>> {
         let committed = self.journal.committed(show).await?.unwrap_or(0);
         if committed <= before {
             return Ok(None);
         }
-        if let Some((kept, _)) = memory.folds.remove(&show).filter(|(kept, _)| kept.state.seq <= before) {
-            match self.fold_entries(show, Some(kept), before, committed).await {
-                Ok(folded) => return Ok(folded),
-                // After a region was given up or restored, the journal may have other entries than the kept state.
-                Err(error) => {
-                    tracing::debug!(%show, error = %format!("{error:#}"), "folding from the first entry")
-                }
-            }
+        let known = self.leaders.replay_cache().take(show).filter(|(_, state)| state.seq <= committed);
+        if known.is_some()
+            && let Some(folded) = self.fold_entries(show, known, before, committed).await?
+        {
+            return Ok(Some(folded));
         }
         self.fold_entries(show, None, before, committed).await
     }
 
+    /// `None` if the journal does not contain the last entry of the `known` state, as after a region was given up or restored.
     async fn fold_entries(
         &self,
         show: ShowId,
-        known: Option<Fold>,
+        known: Option<(Ballot, Show)>,
         before: u64,
         upto: u64,
     ) -> anyhow::Result<Option<Folded>> {
-        let (mut state, mut hash) = known.map_or((None, Vec::new()), |known| (Some(known.state), known.hash));
-        let from = (state.as_ref().map_or(0, |state| state.seq), hash.clone());
-        let (mut touched, mut audited) = (Touched::default(), Vec::new());
-        let mut entries = std::pin::pin!(self.journal.entries_after(show, from, upto).await?);
+        let (mut ballot, mut state) = known.unzip();
+        let known_seq = state.as_ref().map_or(0, |state| state.seq);
+        let after = before.min(known_seq.saturating_sub(1));
+        let (mut span, mut last) = (Span::empty(before), after);
+        let mut entries = std::pin::pin!(self.journal.entries(show, after, upto).await?);
         while let Some(entry) = entries.try_next().await? {
-            state = Show::fold(state, entry.seq, &entry.groups).map_err(anyhow::Error::msg)?;
-            if entry.seq > before {
-                entry.groups.iter().for_each(|group| touched.add(group));
-                audited.extend(records::relevant_records(
-                    entry.seq,
-                    &entry.groups,
-                    self.queue.sends_notices(),
-                ));
+            last = entry.seq;
+            if entry.seq == known_seq && Some(entry.ballot) != ballot {
+                return Ok(None);
             }
-            hash = entry.hash;
+            if entry.seq > known_seq {
+                state = Show::fold(state, entry.seq, &entry.groups).map_err(anyhow::Error::msg)?;
+                ballot = Some(entry.ballot);
+            }
+            if entry.seq > before {
+                span.add(&entry, self.queue.sends_notices());
+            }
         }
-        Ok(state.map(|state| (Fold { state, hash }, touched, audited)))
+        Ok(state.zip(ballot).filter(|_| last >= known_seq).map(|(state, ballot)| (state, ballot, span)))
     }
 
     async fn write(&self, client: &mut Object, memory: &mut Memory, chunk: Chunk) -> anyhow::Result<()> {
@@ -355,7 +346,7 @@ impl Projector {
             Err(error) => {
                 let shows: Vec<ShowId> = taken.iter().map(|(show, _)| *show).collect();
                 if refused(&error) {
-                    // The next sweep finds these shows again and rewrites them.
+                    // The next sweep finds these shows again.
                     memory.positions.retain(|show, _| !shows.contains(show));
                     return Err(error.context(format!("{shows:?}")));
                 }
@@ -365,7 +356,7 @@ impl Projector {
         }
     }
 
-    /// Rewrites all rows of one show.
+    /// Projects one show in a transaction of its own.
     async fn one(&self, client: &mut Object, memory: &mut Memory, show: ShowId) -> anyhow::Result<()> {
         memory.positions.remove(&show);
         self.learn_positions(client, memory, &[show]).await?;

@@ -10,12 +10,13 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::{Duration, Instant};
 
 use common::{PaymentId, RefundId, ReservationId, ShowId, TicketId};
+use engine::journal::Decoded;
 use show::{CommandRecord, Event};
 use tokio::sync::{Notify, watch};
 
 use crate::audit::PositionedRecord;
 
-/// If more objects than this are pending, the whole show is rewritten instead.
+/// If more objects than this are pending, the queue forgets which they are.
 const MOST_TOUCHED: usize = 20_000;
 
 /// Notifies the projector of shows with new entries.
@@ -48,7 +49,7 @@ struct Unwritten {
 
 /// The pending changes of one show.
 pub(super) struct Pending {
-    /// What the entries (after, upto] touched. `None` if that is unknown, so that the whole show must be written.
+    /// What the entries (after, upto] touched. `None` if that is unknown.
     pub span: Option<Span>,
     /// When the oldest pending change was queued.
     pub since: Instant,
@@ -151,7 +152,7 @@ impl ProjectionQueue {
         self.queue().values().map(|pending| pending.since).min()
     }
 
-    /// Queues changes again after a failure. Entries that were queued meanwhile are newer.
+    /// Queues changes that were taken. Entries that were queued meanwhile are newer.
     pub(super) fn put_back(&self, show: ShowId, pending: Pending) {
         let mut queue = self.queue();
         let newer = queue.remove(&show);
@@ -185,6 +186,13 @@ impl ProjectionQueue {
 
     pub(super) fn take(&self, show: ShowId) -> Option<Pending> {
         self.queue().remove(&show)
+    }
+
+    /// Takes the pending changes of a show only if they lack some of the entries after `position`.
+    pub(super) fn take_incomplete(&self, show: ShowId, position: u64) -> Option<Pending> {
+        let mut queue = self.queue();
+        let is_incomplete = queue.get(&show)?.span.as_ref().is_none_or(|span| span.after > position);
+        is_incomplete.then(|| queue.remove(&show))?
     }
 
     pub(super) async fn woken(&self) {
@@ -240,6 +248,19 @@ impl Pending {
     }
 }
 
+impl Span {
+    pub fn empty(after: u64) -> Self {
+        Self { after, upto: after, touched: Touched::default(), audited: Vec::new() }
+    }
+
+    /// Adds the next entry. `sends_notices`: notices are sent to customers.
+    pub fn add(&mut self, entry: &Decoded, sends_notices: bool) {
+        self.upto = entry.seq;
+        entry.groups.iter().for_each(|group| self.touched.add(group));
+        self.audited.extend(super::records::relevant_records(entry.seq, &entry.groups, sends_notices));
+    }
+}
+
 impl Touched {
     fn len(&self) -> usize {
         self.reservations.len() + self.payments.len() + self.refunds.len() + self.tickets.len()
@@ -251,6 +272,11 @@ impl Touched {
         other.payments.into_iter().for_each(|(id, began)| mark(&mut self.payments, id, began));
         self.refunds.extend(other.refunds);
         self.tickets.extend(other.tickets);
+    }
+
+    /// Marks no object as new, so that any existing rows are replaced.
+    pub fn assume_rows_exist(&mut self) {
+        self.reservations.values_mut().chain(self.payments.values_mut()).for_each(|is_new| *is_new = false);
     }
 
     pub fn add(&mut self, group: &CommandRecord) {

@@ -2,8 +2,9 @@
 
 use common::{RefundId, ShowId};
 use engine::leaders::CommandResult;
-use engine::testing::{database, reserve_seat, show};
+use engine::testing::{database, owned_by, reserve_seat, show};
 use jiff::Timestamp;
+use replication::Ballot;
 use show::{Cancel, Command, CommandRequest, Event};
 use tokio_util::sync::CancellationToken;
 
@@ -110,8 +111,9 @@ async fn a_show_of_another_process_is_folded_from_the_last_pass_on() {
     };
     assert_eq!(sell_and_project("A1", &mut memory).await, 1);
 
-    let (first, _) = &memory.folds[&id];
-    let (first_state, first_hash) = (first.state.clone(), first.hash.clone());
+    let cache = other.engine.leaders.replay_cache();
+    let (ballot, mut first) = cache.take(id).unwrap();
+    cache.keep(id, ballot, first.clone());
 
     // A fold from the start would fail at the first entry.
     let change_format = async |by: i16| {
@@ -123,10 +125,78 @@ async fn a_show_of_another_process_is_folded_from_the_last_pass_on() {
     change_format(-100).await;
 
     // The kept state has the number of the last entry, but a history without the second reservation.
-    let (kept, _) = memory.folds.get_mut(&id).unwrap();
-    let seq = kept.state.seq;
-    (kept.state, kept.hash) = (first_state, first_hash);
-    kept.state.seq = seq;
+    first.seq = cache.take(id).unwrap().1.seq;
+    cache.keep(id, Ballot { attempt: ballot.attempt + 1, ..ballot }, first);
     assert_eq!(sell_and_project("A3", &mut memory).await, 3);
-    assert_eq!(memory.folds[&id].0.state.reservations.len(), 3);
+
+    // The next leader continues from the projector's state.
+    change_format(100).await;
+    owned_by(&other.engine, id, "eu", 1);
+    let (handle, _) = other.engine.leaders.execute(id, reserve_seat(id, "B1", None)).await.unwrap();
+    assert_eq!(handle.read(|state| state.reservations.len()), 4);
+}
+
+/// The state of a leader that has stopped is ahead of the read models.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_cached_state_may_contain_entries_that_are_not_projected() {
+    let (_server, url) = database(false).await;
+    let (leader, other) = (process(&url, 1), process(&url, 2));
+    let id = show(&leader.engine).await;
+    let sell = async |seat| leader.engine.leaders.execute(id, reserve_seat(id, seat, None)).await.unwrap().0;
+    sell("A1").await;
+    crate::projector(&leader).pass(&mut super::Memory::default()).await;
+    sell("A2").await;
+    let state = sell("A3").await.read(Clone::clone);
+    sell("B1").await;
+    let ballot = other.engine.journal.entry(id, state.seq).await.unwrap().ballot;
+    other.engine.leaders.replay_cache().keep(id, ballot, state);
+    // A fold from the start would fail at the first entry.
+    let client = other.pool.get().await.unwrap();
+    client.execute("UPDATE show_journal SET format = format + 100 WHERE seq = 1", &[]).await.unwrap();
+    other.projection_queue.add(id);
+    crate::projector(&other).pass(&mut super::Memory::default()).await;
+    assert_eq!(reservation_rows(&other, id).await.len(), 4);
+}
+
+/// The cost of a takeover must not grow with the number of reservations that the show already has.
+#[tokio::test(flavor = "multi_thread")]
+async fn a_new_leader_writes_only_the_rows_that_changed() {
+    let (_server, url) = database(false).await;
+    let processes = [1, 2, 3].map(|session| process(&url, session));
+    let id = show(&processes[0].engine).await;
+    processes.iter().for_each(|app| owned_by(&app.engine, id, "eu", 1));
+    let sell = async |app: &App, seat: &str| {
+        app.engine.leaders.execute(id, reserve_seat(id, seat, None)).await.unwrap();
+    };
+    let project = async |app: &App| crate::projector(app).pass(&mut super::Memory::default()).await;
+    let client = processes[0].pool.get().await.unwrap();
+    // The transaction that wrote each row, oldest first.
+    let writers = async || -> Vec<i64> {
+        let rows = client.query("SELECT xmin::text::bigint FROM reservations ORDER BY 1", &[]).await;
+        rows.unwrap().iter().map(|row| row.get(0)).collect()
+    };
+    sell(&processes[0], "A1").await;
+    project(&processes[0]).await;
+    let first = writers().await;
+
+    // The former leader does not project its last sale.
+    sell(&processes[0], "A2").await;
+    sell(&processes[1], "A3").await;
+    project(&processes[1]).await;
+    let second = writers().await;
+    assert_eq!((second.len(), &second[..1]), (3, &first[..]));
+
+    // A sweep has queued the show too, without knowing its changes.
+    sell(&processes[1], "B1").await;
+    processes[2].projection_queue.add(id);
+    sell(&processes[2], "B2").await;
+    project(&processes[2]).await;
+    let third = writers().await;
+    assert_eq!((third.len(), &third[..3]), (5, &second[..]));
+
+    let by_steps = reservation_rows(&processes[2], id).await;
+    client.batch_execute(FORGET_READ_MODELS).await.unwrap();
+    processes[2].projection_queue.add(id);
+    project(&processes[2]).await;
+    assert_eq!(reservation_rows(&processes[2], id).await, by_steps);
 }

@@ -3,7 +3,7 @@
 use common::ShowId;
 use jiff::Timestamp;
 use replication::Ballot;
-use sha2::{Digest, Sha256};
+use ring::digest::{Context, SHA256};
 use show::CommandRecord;
 
 /// A decoded entry, whose hash was checked against the entry before it.
@@ -31,13 +31,14 @@ pub struct Stored {
 
 /// The hash of an entry: over the hash `before` it, its show, number, ballot, format and events.
 pub fn chain(before: &[u8], show: ShowId, seq: u64, ballot: Ballot, format: i16, events: &[u8]) -> Vec<u8> {
-    let mut hash = Sha256::new();
+    // On processors without SHA instructions, `ring` is faster than `sha2`, and a replay hashes every entry.
+    let mut hash = Context::new(&SHA256);
     hash.update(before);
     hash.update(show.0.as_bytes());
     for number in [seq, ballot.epoch, ballot.session, ballot.attempt] {
-        hash.update(number.to_be_bytes());
+        hash.update(&number.to_be_bytes());
     }
-    hash.update(format.to_be_bytes());
+    hash.update(&format.to_be_bytes());
     hash.update(events);
-    hash.finalize().to_vec()
+    hash.finish().as_ref().to_vec()
 }

@@ -117,21 +117,16 @@ impl Journal {
         let mut before = (after, Vec::new());
         if after > 0 {
             let select = "SELECT hash FROM show_journal WHERE show_id = $1 AND seq = $2";
-            let row = client.query_opt(select, &[&show.0, &big(after)]).await?;
+            let row =
+                client.query_opt(&client.prepare_cached(select).await?, &[&show.0, &big(after)]).await?;
             before.1 = row.ok_or_else(|| corrupt(show, after, "the entry is missing"))?.get(0);
         }
-        checked_entries(client, show, before, upto).await
-    }
-
-    /// As [`Self::entries`], after an entry whose number and hash the caller knows. The first item is an error if the
-    /// journal does not continue that entry.
-    pub async fn entries_after(
-        &self,
-        show: ShowId,
-        known: (u64, Vec<u8>),
-        upto: u64,
-    ) -> Result<impl Stream<Item = Result<Decoded, JournalError>> + use<>, JournalError> {
-        checked_entries(self.pool.get().await?, show, known, upto).await
+        let rows = rows(client, show, after, upto).await?;
+        Ok(rows.map(move |row| {
+            let entry = row?.read(show, before.0, &before.1)?;
+            before = (entry.seq, entry.hash.clone());
+            Ok(entry)
+        }))
     }
 
     /// The committed entries after `after`.
@@ -169,7 +164,8 @@ impl Journal {
                        WHERE show_id = $1 AND seq = $2 AND (epoch, session, attempt) = ($3, $4, $5)";
         let parts = [state.seq, ballot.epoch, ballot.session, ballot.attempt].map(big);
         let client = self.pool.get().await?;
-        let row = client.query_opt(select, &[&show.0, &parts[0], &parts[1], &parts[2], &parts[3]]).await?;
+        let select = client.prepare_cached(select).await?;
+        let row = client.query_opt(&select, &[&show.0, &parts[0], &parts[1], &parts[2], &parts[3]]).await?;
         drop(client);
         match row {
             Some(row) => self.fold_from(show, Some(state), (parts[0].unsigned_abs(), row.get(0)), upto).await,
@@ -261,21 +257,6 @@ async fn read(show: ShowId, from: (u64, Vec<u8>), page: Vec<Stored>) -> Result<V
         Ok(entries)
     };
     if full { tokio::task::spawn_blocking(read).await.expect("decoding does not panic") } else { read() }
-}
-
-/// The entries after the one with the number and hash `before`, each checked against its predecessor.
-async fn checked_entries(
-    client: Object,
-    show: ShowId,
-    mut before: (u64, Vec<u8>),
-    upto: u64,
-) -> Result<impl Stream<Item = Result<Decoded, JournalError>> + use<>, JournalError> {
-    let rows = rows(client, show, before.0, upto).await?;
-    Ok(rows.map(move |row| {
-        let entry = row?.read(show, before.0, &before.1)?;
-        before = (entry.seq, entry.hash.clone());
-        Ok(entry)
-    }))
 }
 
 fn corrupt(show: ShowId, seq: u64, why: impl Into<String>) -> JournalError {

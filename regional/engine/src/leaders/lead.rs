@@ -153,7 +153,7 @@ async fn try_once(
     let known = leaders.0.replay_cache.take(show);
     let before = deps.journal.fold_on(show, known, last.seq).await.map_err(journal_error)?;
     if let Some(state) = &before {
-        leaders.0.replay_cache.keep(show, last.ballot, state);
+        leaders.0.replay_cache.keep_if_long(show, last.ballot, state);
     }
     // A long replay must not use up the time for the first entry.
     let deadline = deadline.max(Instant::now() + time_to_commit);

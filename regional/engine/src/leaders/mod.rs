@@ -34,7 +34,7 @@ use tokio_util::sync::CancellationToken;
 use watch::LaggingShows;
 
 use active::ActiveShows;
-use replay_cache::ReplayCache;
+pub use replay_cache::ReplayCache;
 
 use crate::headers::mark;
 use crate::journal::{Attempts, Journal, Writer};
@@ -305,6 +305,11 @@ impl ShowLeaders {
     /// journal.
     pub fn get_if_led(&self, show: ShowId) -> Option<ShowHandle> {
         self.0.active.handle(show)
+    }
+
+    /// The states from which the next leaders continue. The projector uses and adds to them.
+    pub fn replay_cache(&self) -> &ReplayCache {
+        &self.0.replay_cache
     }
 
     /// The seat maps of all shows that this process leads.

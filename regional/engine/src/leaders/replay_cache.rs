@@ -1,6 +1,9 @@
-//! Short-lived cache of replayed state, so that regaining leadership need not replay a long journal. Without
-//! it, a show that finds no majority for a while, or moves back and forth, would be replayed from its first
-//! entry in each attempt; if that took longer than callers wait, it would never be led.
+//! Short-lived cache of replayed states, so that a journal is not replayed from its first entry again and again.
+//!
+//! - The projector follows the shows that other processes lead. A new leader continues from the projector's state, and the
+//!   projector from that of a leader that has stopped.
+//! - A show that finds no majority for a while would be replayed in each attempt; if that took longer than callers wait, it
+//!   would never be led.
 //!
 //! Invariant: the cache is only a hint. The journal determines whether it still has the last entry of a
 //! cached state.
@@ -16,12 +19,23 @@ use tokio::time::Instant;
 
 /// Shorter journals are replayed in less time than a request to another region takes.
 const LONG: u64 = 2_000;
-/// The maximum number of cached states. A state takes some hundred bytes for each entry.
-const MOST: usize = 32;
+/// The maximum of seats and entries in all states together. A thousand shows of 300 seats take about 50 MiB.
+const MAX_SIZE: u64 = 500_000;
+/// This many states of long journals are kept even beyond `MAX_SIZE`. A state takes some hundred bytes for each entry.
+const MIN_LONG_STATES: usize = 32;
 const KEPT_FOR: Duration = Duration::from_secs(60);
 
 #[derive(Default)]
-pub(super) struct ReplayCache(Mutex<BTreeMap<ShowId, CachedState>>);
+pub struct ReplayCache(Mutex<States>);
+
+#[derive(Default)]
+struct States {
+    by_show: BTreeMap<ShowId, CachedState>,
+    /// The sum of the states' sizes.
+    size: u64,
+    /// The number of states of long journals.
+    long: usize,
+}
 
 struct CachedState {
     /// The ballot of the last entry.
@@ -31,64 +45,99 @@ struct CachedState {
 }
 
 impl ReplayCache {
-    /// Caches the state of a journal whose last entry has this ballot, if the journal is long.
-    pub fn keep(&self, show: ShowId, ballot: Ballot, state: &Show) {
-        self.keep_at(show, ballot, state, Instant::now());
+    /// Caches the state of a journal whose last entry has this ballot, if there is room.
+    pub fn keep(&self, show: ShowId, ballot: Ballot, state: Show) {
+        let mut states = self.states();
+        states.remove(show);
+        let is_long = state.seq >= LONG;
+        if states.size + size(&state) <= MAX_SIZE || (is_long && states.long < MIN_LONG_STATES) {
+            states.size += size(&state);
+            states.long += usize::from(is_long);
+            states.by_show.insert(show, CachedState { ballot, state, at: Instant::now() });
+        }
     }
 
-    fn keep_at(&self, show: ShowId, ballot: Ballot, state: &Show, now: Instant) {
-        if state.seq < LONG {
-            return;
-        }
-        let kept = CachedState { ballot, state: state.clone(), at: now };
-        let mut all = self.all();
-        all.retain(|_, kept| now.duration_since(kept.at) < KEPT_FOR);
-        if all.len() < MOST || all.contains_key(&show) {
-            all.insert(show, kept);
+    /// As [`Self::keep`], for a state that must be copied.
+    pub(super) fn keep_if_long(&self, show: ShowId, ballot: Ballot, state: &Show) {
+        if state.seq >= LONG {
+            self.keep(show, ballot, state.clone());
         }
     }
 
     /// Removes and returns a cached state, with the ballot of its last entry.
     pub fn take(&self, show: ShowId) -> Option<(Ballot, Show)> {
-        self.all().remove(&show).map(|kept| (kept.ballot, kept.state))
+        self.states().remove(show).map(|kept| (kept.ballot, kept.state))
     }
 
-    fn all(&self) -> MutexGuard<'_, BTreeMap<ShowId, CachedState>> {
+    /// Removes the states that have not been used for a minute. Must be called periodically.
+    pub fn expire(&self, now: Instant) {
+        let mut states = self.states();
+        let old = states.by_show.iter().filter(|(_, kept)| now.duration_since(kept.at) >= KEPT_FOR);
+        for show in old.map(|(show, _)| *show).collect::<Vec<_>>() {
+            states.remove(show);
+        }
+    }
+
+    fn states(&self) -> MutexGuard<'_, States> {
         self.0.lock().expect("no code panics while holding it")
     }
+}
+
+impl States {
+    fn remove(&mut self, show: ShowId) -> Option<CachedState> {
+        let kept = self.by_show.remove(&show)?;
+        self.size -= size(&kept.state);
+        self.long -= usize::from(kept.state.seq >= LONG);
+        Some(kept)
+    }
+}
+
+fn size(state: &Show) -> u64 {
+    u64::from(state.plan.seats()) + state.seq
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn state(seq: u64) -> (ShowId, Show) {
+    const BALLOT: Ballot = Ballot { epoch: 7, session: 1, attempt: 1 };
+
+    fn state(seq: u64) -> Show {
         let mut stage = show::testing::Stage::new();
         stage.show.seq = seq;
-        (stage.show.id(), stage.show)
+        stage.show
+    }
+
+    fn new_id() -> ShowId {
+        ShowId::new(&"eu".parse().unwrap())
     }
 
     #[test]
-    fn only_long_journals_are_kept_and_each_is_taken_once() {
-        let (replay_cache, ballot) = (ReplayCache::default(), Ballot { epoch: 7, session: 1, attempt: 1 });
-        let (short, state_of_short) = state(LONG - 1);
-        replay_cache.keep(short, ballot, &state_of_short);
-        assert!(replay_cache.take(short).is_none());
-        let (long, state_of_long) = state(LONG);
-        replay_cache.keep(long, ballot, &state_of_long);
-        let (of, again) = replay_cache.take(long).unwrap();
-        assert_eq!((of, again.seq), (ballot, LONG));
-        assert!(replay_cache.take(long).is_none());
+    fn only_long_journals_are_copied_and_each_state_is_taken_once() {
+        let (cache, show) = (ReplayCache::default(), new_id());
+        cache.keep_if_long(show, BALLOT, &state(LONG - 1));
+        assert!(cache.take(show).is_none());
+        cache.keep_if_long(show, BALLOT, &state(LONG));
+        let (ballot, again) = cache.take(show).unwrap();
+        assert_eq!((ballot, again.seq), (BALLOT, LONG));
+        assert!(cache.take(show).is_none());
     }
 
     #[test]
     fn the_cache_is_bounded_by_size_and_age() {
-        let (replay_cache, ballot) = (ReplayCache::default(), Ballot { epoch: 7, session: 1, attempt: 1 });
-        let (_, of_all) = state(LONG);
-        let ids: Vec<ShowId> = (0..=MOST).map(|_| ShowId::new(&"eu".parse().unwrap())).collect();
-        ids.iter().for_each(|show| replay_cache.keep(*show, ballot, &of_all));
-        assert!(replay_cache.take(ids[MOST]).is_none(), "the cache is full");
-        replay_cache.keep_at(ids[MOST], ballot, &of_all, Instant::now() + KEPT_FOR);
-        assert!(replay_cache.take(ids[0]).is_none() && replay_cache.take(ids[MOST]).is_some());
+        let cache = ReplayCache::default();
+        let is_kept = |seq| {
+            let show = new_id();
+            cache.keep(show, BALLOT, state(seq));
+            cache.states().by_show.contains_key(&show)
+        };
+        assert!(is_kept(1) && is_kept(MAX_SIZE));
+        assert!(!is_kept(1), "the cache is full");
+        assert!((1..MIN_LONG_STATES).all(|_| is_kept(LONG)));
+        assert!(!is_kept(LONG));
+        cache.expire(Instant::now());
+        assert!(!is_kept(1));
+        cache.expire(Instant::now() + KEPT_FOR);
+        assert!(cache.states().by_show.is_empty() && is_kept(1) && is_kept(MAX_SIZE));
     }
 }

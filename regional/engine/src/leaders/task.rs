@@ -114,7 +114,7 @@ impl Task {
             // The last entry has this leadership's ballot, because every leadership begins with an entry.
             let ballot = self.leadership.term().ballot;
             let committed = self.committed.read().expect("no code panics while holding it");
-            self.leaders.0.replay_cache.keep(self.show, ballot, &committed);
+            self.leaders.0.replay_cache.keep_if_long(self.show, ballot, &committed);
         }
         self.leaders.0.active.remove_mailbox(self.show, &self.own);
         self.leaders.record_lagging_regions(self.show, self.leadership.lagging());

@@ -6,8 +6,8 @@ use std::fmt::Write;
 use bytes::Bytes;
 use common::{Money, ShowId};
 use data_encoding::HEXLOWER;
+use ring::digest::{SHA256, digest};
 use serde::{Deserialize, Serialize};
-use sha2::{Digest, Sha256};
 use show::{Plan, SeatStatus, SeatType};
 use utoipa::ToSchema;
 
@@ -192,7 +192,7 @@ pub fn layout(plan: &Plan) -> (String, Vec<u8>) {
     });
     let layout = SeatLayout { show_id: facts.show, seats: seats.collect(), prices: prices.collect() };
     let body = json(&layout).into_bytes();
-    (HEXLOWER.encode(&Sha256::digest(&body)[..8]), body)
+    (HEXLOWER.encode(&digest(&SHA256, &body).as_ref()[..8]), body)
 }
 
 /// A server-sent event; `data` is JSON, which has no line breaks.
