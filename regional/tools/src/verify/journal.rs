@@ -98,6 +98,8 @@ pub(super) async fn check(
         .read_only(true)
         .start()
         .await?;
+    // The statement that reads a long journal lasts until its last entry is checked, longer than requests are allowed to.
+    snapshot.batch_execute("SET LOCAL statement_timeout = 0").await?;
     let select = "SELECT * FROM show_head WHERE show_id = $1";
     // The show was removed after it was listed, because its year was dropped.
     let Some(row) = snapshot.query_opt(select, &[&show.0]).await? else { return Ok(None) };
