@@ -45,7 +45,7 @@ pub struct Impact {
 /// The longest time from the start of an attempt without a response to the next response about the same show.
 /// Reads do not count, because a show that cannot be sold still serves its seat map.
 /// `until`: when the next fault began, or when the last attempt ended.
-fn longest_outage(from: Duration, until: Duration, attempts: &[Attempt]) -> Duration {
+pub fn longest_outage(from: Duration, until: Duration, attempts: &[Attempt]) -> Duration {
     let mut answers: BTreeMap<ShowId, Vec<Duration>> = BTreeMap::new();
     let is_answered = |attempt: &&Attempt| !matches!(attempt.outcome, Outcome::Unknown { .. });
     let writes = || attempts.iter().filter(|attempt| attempt.kind != Kind::ReadSeats);

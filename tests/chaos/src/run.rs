@@ -21,7 +21,7 @@ use crate::namespaces::{Places, ROUND_TRIPS, Separation};
 use crate::places::REGIONS;
 use crate::progress::print_progress;
 use crate::record::{Kind, Outcome};
-use crate::report::{InjectedFault, Report, impact};
+use crate::report::{InjectedFault, Report, impact, longest_outage};
 use crate::setup::Setup;
 use crate::wan;
 
@@ -205,6 +205,12 @@ async fn on_platform(
     let unsettled = load.settle_all(SETTLED_WITHIN).await;
     print_progress(&format!("the load has stopped; {unsettled} outcomes are still unknown"));
     let attempts = load.record.all();
+    // Printed before the checks, because there is no report if they end with an error.
+    let outage = longest_outage(Duration::ZERO, sold_for, &attempts);
+    print_progress(&format!(
+        "the longest outage of a show in the whole run was {:.1} s",
+        outage.as_secs_f64()
+    ));
     let stores = journals::stores(&run)?;
     let deadline = Instant::now() + REST_WITHIN;
     let mut judgement: CheckResult;
