@@ -247,18 +247,20 @@ impl Projector {
         // After a takeover the queue lacks the last entries of the former leader. Without them, all rows of the show
         // would be written again, at the time when its customers are already waiting.
         let incomplete = handle.read(|state| {
-            let is_behind = (1..state.seq).contains(&before);
-            is_behind.then(|| Some((self.queue.take_incomplete(show, before)?.since, state.seq)))?
+            let has_rows = (1..=state.seq).contains(&before);
+            has_rows.then(|| Some((self.queue.take_incomplete(show, before)?.since, state.seq)))?
         });
         if let Some((since, upto)) = incomplete {
             let span = self.read_span(show, before, upto).await?;
             self.queue.put_back(show, Pending { span: Some(span), since });
         }
+        // The leadership may have changed meanwhile. If it has ended, the show stays in the queue.
+        let Some(handle) = self.leaders.get_if_led(show) else { return Ok(()) };
         // Holding the state's lock guarantees that the pending changes match the state.
         let unaudited = handle.read(|state| {
             let pending = self.queue.take(show)?;
             // A process that has been replaced as leader without noticing may be behind the tables.
-            if state.seq > before || (state.seq == before && pending.span.is_none()) {
+            if state.seq >= before {
                 return chunk.add(state, before, pending);
             }
             None

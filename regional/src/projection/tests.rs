@@ -194,6 +194,11 @@ async fn a_new_leader_writes_only_the_rows_that_changed() {
     let third = writers().await;
     assert_eq!((third.len(), &third[..3]), (5, &second[..]));
 
+    // The tables are up to date, as after another process has projected the show first.
+    processes[2].projection_queue.add(id);
+    project(&processes[2]).await;
+    assert_eq!(writers().await, third);
+
     let by_steps = reservation_rows(&processes[2], id).await;
     client.batch_execute(FORGET_READ_MODELS).await.unwrap();
     processes[2].projection_queue.add(id);
