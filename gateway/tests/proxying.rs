@@ -334,6 +334,38 @@ async fn body_sizes_are_limited_before_a_service_receives_the_request() {
     assert_eq!(global.received().len(), 1);
 }
 
+/// Many clients write the whole body before they read. The rest of it is larger than the sockets' buffers here.
+#[tokio::test]
+async fn a_client_can_finish_its_body_after_an_early_response() {
+    let (_global, _eu, _us, gateway) = start_all().await;
+    let mut client = tokio::net::TcpStream::connect(gateway.addr).await.unwrap();
+    let body = vec![b'x'; 6 * 1024 * 1024];
+    let head = format!("POST /v1/nothing HTTP/1.1\r\nHost: a\r\nContent-Length: {}\r\n\r\n", body.len());
+    client.write_all(head.as_bytes()).await.unwrap();
+    client.write_all(&body).await.unwrap();
+    let mut response = String::new();
+    client.read_to_string(&mut response).await.unwrap();
+    assert!(response.starts_with("HTTP/1.1 404"), "{response}");
+}
+
+#[tokio::test]
+async fn a_body_is_not_discarded_forever() {
+    let (_global, _eu, _us, gateway) = start_all().await;
+    // The time limit ends a slow body, and the size limit a fast one.
+    for (bytes, pause_ms, most_writes) in [(1, 50, 1200), (1024 * 1024, 0, 128)] {
+        let mut client = tokio::net::TcpStream::connect(gateway.addr).await.unwrap();
+        let head = "POST /v1/nothing HTTP/1.1\r\nHost: a\r\nContent-Length: 1000000000\r\n\r\n";
+        client.write_all(head.as_bytes()).await.unwrap();
+        assert_eq!(client.read_u8().await.unwrap(), b'H');
+        let (part, mut writes) = (vec![b'x'; bytes], 0);
+        while client.write_all(&part).await.is_ok() {
+            writes += 1;
+            assert!(writes < most_writes, "the gateway is still reading parts of {bytes} bytes");
+            tokio::time::sleep(Duration::from_millis(pause_ms)).await;
+        }
+    }
+}
+
 #[tokio::test]
 async fn response_bodies_are_streamed() {
     let client_events = Arc::new(AtomicUsize::new(0));

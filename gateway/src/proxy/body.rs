@@ -46,10 +46,10 @@ impl RequestBody {
     }
 }
 
-/// How much of a rejected body is read and discarded before the response. Callers that write the whole body before they
+/// How much of a rejected body is read and discarded. Callers that write the whole body before they
 /// read the response would otherwise get a connection reset.
-const MAX_DISCARDED_BYTES: usize = 16 * 1024 * 1024;
-const MAX_DISCARD_TIME: Duration = Duration::from_secs(2);
+pub const MAX_DISCARDED_BYTES: usize = 16 * 1024 * 1024;
+pub const MAX_DISCARD_TIME: Duration = Duration::from_secs(2);
 
 /// Reads or wraps the body of the request from `caller`. 413 if it is too large: by its `Content-Length` before any byte
 /// is read, else by counting. 408 if it does not arrive in time. 503 or 429 if too many other bodies are buffered.

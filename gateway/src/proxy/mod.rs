@@ -28,6 +28,7 @@ use http::{HeaderMap, HeaderValue, Method, StatusCode, Version, header};
 use http_body_util::BodyExt;
 use tokio::time::Instant;
 
+pub use body::{MAX_DISCARD_TIME, MAX_DISCARDED_BYTES};
 pub use headers::outgoing as outgoing_headers;
 pub use responses::AnsweredBy;
 

@@ -101,6 +101,11 @@ impl FramingParser {
         Self { state: State::Head(Vec::new()), max_head_bytes }
     }
 
+    /// Whether the last request's body is incomplete.
+    pub fn is_in_body(&self) -> bool {
+        matches!(self.state, State::Body(_) | State::Chunked(_))
+    }
+
     pub fn parse(&mut self, mut bytes: &[u8], detected: &DetectedError) {
         while !bytes.is_empty() {
             bytes = match &mut self.state {

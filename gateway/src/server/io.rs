@@ -1,4 +1,5 @@
-//! A client's connection that checks the framing of its requests and fails when the client stops reading.
+//! A client's connection that checks the framing of its requests, fails when the client stops reading, and closes
+//! without a reset.
 
 use std::future::Future;
 use std::io;
@@ -11,6 +12,7 @@ use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::time::Sleep;
 
 use super::framing::{DetectedError, FramingParser};
+use crate::proxy::{MAX_DISCARD_TIME, MAX_DISCARDED_BYTES};
 
 /// After this many bytes a connection yields to the others of its worker. tokio's own limit counts reads and allows
 /// megabytes, so a flood of tiny HTTP/2 frames would block the worker until load shedding rejects other clients.
@@ -26,6 +28,8 @@ pub struct CheckedStream<T> {
     timer: Option<Pin<Box<Sleep>>>,
     /// Bytes read since the last read that was pending.
     read_in_turn: usize,
+    /// Set after the sending side is closed: when to stop discarding, and after how many more bytes.
+    closing: Option<(Pin<Box<Sleep>>, usize)>,
 }
 
 impl<T> CheckedStream<T> {
@@ -42,6 +46,7 @@ impl<T> CheckedStream<T> {
             write_timeout,
             timer: None,
             read_in_turn: 0,
+            closing: None,
         }
     }
 
@@ -74,7 +79,7 @@ impl<T: AsyncRead + Unpin> AsyncRead for CheckedStream<T> {
     }
 }
 
-impl<T: AsyncWrite + Unpin> AsyncWrite for CheckedStream<T> {
+impl<T: AsyncRead + AsyncWrite + Unpin> AsyncWrite for CheckedStream<T> {
     fn poll_write(self: Pin<&mut Self>, cx: &mut Context<'_>, buf: &[u8]) -> Poll<io::Result<usize>> {
         let this = self.get_mut();
         let write = Pin::new(&mut this.inner).poll_write(cx, buf);
@@ -101,7 +106,28 @@ impl<T: AsyncWrite + Unpin> AsyncWrite for CheckedStream<T> {
         this.with_timeout(cx, flush)
     }
 
+    /// Closes the sending side, then discards the rest of a body that is still arriving (RFC 9112 §9.6). The kernel
+    /// resets a connection that is closed with unread bytes, and the client's write would fail before it reads the response.
     fn poll_shutdown(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
-        Pin::new(&mut self.get_mut().inner).poll_shutdown(cx)
+        let this = self.get_mut();
+        if this.closing.is_none() {
+            ready!(Pin::new(&mut this.inner).poll_shutdown(cx))?;
+        }
+        let mut bytes = [0; BYTES_PER_TURN];
+        while this.parser.is_in_body() {
+            let limits = || (Box::pin(tokio::time::sleep(MAX_DISCARD_TIME)), MAX_DISCARDED_BYTES);
+            let (timer, remaining) = this.closing.get_or_insert_with(limits);
+            if *remaining == 0 || timer.as_mut().poll(cx).is_ready() {
+                break;
+            }
+            let mut read = ReadBuf::new(&mut bytes);
+            if ready!(Pin::new(&mut *this).poll_read(cx, &mut read)).is_err() || read.filled().is_empty() {
+                break;
+            }
+            if let Some((_, remaining)) = &mut this.closing {
+                *remaining = remaining.saturating_sub(read.filled().len());
+            }
+        }
+        Poll::Ready(Ok(()))
     }
 }
