@@ -45,6 +45,10 @@ const LONGEST_PAUSE: Duration = Duration::from_millis(400);
 /// The least time between the starts of two passes, if only sales wait.
 const SALES_PERIOD: Duration = Duration::from_millis(250);
 
+/// How long a show is left behind because its cached state is ahead of the committed mark. Less than the lag that raises
+/// an alert.
+const LONGEST_WAIT_FOR_MARK: Duration = Duration::from_secs(20);
+
 /// The maximum number of rows in one transaction, and of shows that one sweep returns.
 const MOST_ROWS: usize = 20_000;
 const MOST_SWEPT: i64 = 10_000;
@@ -224,7 +228,9 @@ impl Projector {
         }
         let Some(pending) = self.queue.take(show) else { return };
         memory.positions.remove(&show);
-        match self.fold_journal(show, before).await {
+        let stuck = memory.behind.get(&show).filter(|(position, _)| *position == before);
+        let may_wait = before > 0 && stuck.is_none_or(|(_, since)| since.elapsed() < LONGEST_WAIT_FOR_MARK);
+        match self.fold_journal(show, before, may_wait).await {
             Ok(Some((state, ballot, span))) => {
                 chunk.rows.add(&state, before, (before > 0).then_some(&span.touched), true);
                 chunk.rows.add_messages(&state, &span.audited);
@@ -287,13 +293,26 @@ impl Projector {
     }
 
     /// Folds the journal up to its last committed entry, from a cached state on if the journal contains that. `None` if no
-    /// entry after `before` is committed.
-    async fn fold_journal(&self, show: ShowId, before: u64) -> anyhow::Result<Option<Folded>> {
+    /// entry after `before` is committed, or if the show waits for a later sweep.
+    async fn fold_journal(
+        &self,
+        show: ShowId,
+        before: u64,
+        may_wait: bool,
+    ) -> anyhow::Result<Option<Folded>> {
         let committed = self.journal.committed(show).await?.unwrap_or(0);
         if committed <= before {
             return Ok(None);
         }
-        let known = self.leaders.replay_cache().take(show).filter(|(_, state)| state.seq <= committed);
+        let mut known = self.leaders.replay_cache().take(show);
+        // The state of a leader that has stopped is usually ahead of the stored mark, until the next leader sends a new
+        // one. Waiting for that avoids a fold from the first entry.
+        if let Some((ballot, state)) = known.take_if(|(_, state)| state.seq > committed)
+            && may_wait
+        {
+            self.leaders.replay_cache().keep(show, ballot, state);
+            return Ok(None);
+        }
         if known.is_some()
             && let Some(folded) = self.fold_entries(show, known, before, committed).await?
         {

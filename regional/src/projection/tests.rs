@@ -1,5 +1,7 @@
 //! The read models equal the fold of the journal, however they were built.
 
+use std::time::{Duration, Instant};
+
 use common::{RefundId, ShowId};
 use engine::leaders::CommandResult;
 use engine::testing::{database, owned_by, reserve_seat, show};
@@ -156,6 +158,36 @@ async fn a_cached_state_may_contain_entries_that_are_not_projected() {
     other.projection_queue.add(id);
     crate::projector(&other).pass(&mut super::Memory::default()).await;
     assert_eq!(reservation_rows(&other, id).await.len(), 4);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_cached_state_ahead_of_the_committed_mark_is_kept_for_a_limited_time() {
+    let (_server, url) = database(false).await;
+    let (leader, other) = (process(&url, 1), process(&url, 2));
+    let id = show(&leader.engine).await;
+    let sell = async |seat| leader.engine.leaders.execute(id, reserve_seat(id, seat, None)).await.unwrap().0;
+    let projected = sell("A1").await.read(|state| state.seq);
+    crate::projector(&leader).pass(&mut super::Memory::default()).await;
+    sell("A2").await;
+    let state = sell("A3").await.read(Clone::clone);
+    let (ahead, cache) = (state.seq, other.engine.leaders.replay_cache());
+    let ballot = other.engine.journal.entry(id, ahead).await.unwrap().ballot;
+    cache.keep(id, ballot, state);
+    let client = other.pool.get().await.unwrap();
+    client.execute("UPDATE show_head SET committed = seq - 1", &[]).await.unwrap();
+    let project = async |stuck_for: Duration| {
+        let mut memory = super::Memory::default();
+        memory.behind.insert(id, (projected, Instant::now().checked_sub(stuck_for).unwrap()));
+        other.projection_queue.add(id);
+        crate::projector(&other).pass(&mut memory).await;
+        reservation_rows(&other, id).await.len()
+    };
+    assert_eq!(project(Duration::ZERO).await, 1);
+    let (_, state) = cache.take(id).unwrap();
+    assert_eq!(state.seq, ahead);
+
+    cache.keep(id, ballot, state);
+    assert_eq!(project(super::LONGEST_WAIT_FOR_MARK).await, 2, "the third entry is not committed");
 }
 
 /// The cost of a takeover must not grow with the number of reservations that the show already has.
