@@ -28,6 +28,8 @@ pub fn stores(run: &Run) -> anyhow::Result<Vec<Store>> {
 pub async fn read(store: &Store) -> anyhow::Result<Vec<Journal>> {
     let snapshot = store.pool.get().await?;
     snapshot.batch_execute("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY").await?;
+    // The pool's limit suits requests, not the journal of a long run.
+    snapshot.batch_execute("SET LOCAL statement_timeout = 0").await?;
     let number = |number: i64| u64::try_from(number).context("a negative number in a journal");
     let mut journals = BTreeMap::new();
     for row in snapshot.query("SELECT show_id, committed FROM show_head", &[]).await? {
