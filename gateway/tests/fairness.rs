@@ -62,6 +62,20 @@ async fn broken_uploads_do_not_make_a_service_unavailable_to_others() {
 }
 
 #[tokio::test]
+async fn large_bodies_that_a_service_does_not_read_break_no_connection() {
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let config = config(&[("eu", format!("http://{}", listener.local_addr().unwrap()))]).await;
+    let routes = axum::Router::new().fallback(async || http::StatusCode::FORBIDDEN);
+    let stop = tokio_util::sync::CancellationToken::new();
+    tokio::spawn(common::http::serve(listener, routes, stop, Duration::ZERO));
+    let gateway = TestGateway::start(config).await;
+    for kib in [1024, 300, 40].repeat(20) {
+        let response = gateway.post("/v1/cinemas").body(vec![b'x'; kib * 1024]).send().await.unwrap();
+        assert_eq!(response.status(), 403, "{kib} KiB: {}", response.text().await.unwrap());
+    }
+}
+
+#[tokio::test]
 async fn a_body_that_leaves_a_service_no_time_does_not_make_it_unavailable() {
     let eu = slow_service(Duration::from_millis(300)).await;
     let mut config = config(&[("eu", eu.url())]).await;

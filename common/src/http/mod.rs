@@ -6,6 +6,7 @@ mod edge;
 mod etag;
 mod extract;
 mod fast_path;
+mod request_body;
 mod server;
 
 pub use api::{documented, guarded, problem};

@@ -25,6 +25,7 @@ use tower::ServiceExt;
 use tower::util::Oneshot;
 
 use super::FastPath;
+use super::request_body::read_to_end;
 use crate::address::X_REAL_IP;
 use crate::tls::{Operator, Tls};
 
@@ -153,6 +154,6 @@ impl Service<http::Request<Incoming>> for ConnectionService {
             request.headers_mut().insert(X_REAL_IP, address.expect("an address is visible ASCII"));
         }
         let from_app: fn(Response) -> Answer = |response| response.map(EitherBody::Right);
-        Either::Right(self.app.clone().oneshot(request.map(Body::new)).map_ok(from_app))
+        Either::Right(self.app.clone().oneshot(request.map(read_to_end)).map_ok(from_app))
     }
 }
