@@ -4,6 +4,7 @@
 use std::fmt::Write;
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
+use std::time::SystemTime;
 use std::{env, fs, io};
 
 use data_encoding::HEXLOWER;
@@ -14,8 +15,11 @@ use sha2::{Digest, Sha256};
 const DIST: &str = "web/dist";
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {
-    // Cargo runs this program on every build while a path that it watches is missing.
-    fs::create_dir_all(DIST)?;
+    // Cargo runs this program again if a path that it watches is missing, or newer than the start of this run.
+    if !Path::new(DIST).exists() {
+        fs::create_dir_all(DIST)?;
+        fs::File::open(DIST)?.set_modified(SystemTime::UNIX_EPOCH)?;
+    }
     println!("cargo:rerun-if-changed={DIST}");
     println!("cargo:rerun-if-changed=build.rs");
 
