@@ -81,7 +81,12 @@ pub async fn whole(
     let (folder, platform) = start(progress).await?;
     let run = platform.run();
     let measured = async {
-        for (name, part) in parts(plan, folder.path(), &run, progress) {
+        let parts = parts(plan, folder.path(), &run, progress);
+        let names: Vec<&str> = parts.iter().map(|(name, _)| *name).collect();
+        if let Some(unknown) = only.iter().find(|wanted| !names.contains(&wanted.as_str())) {
+            anyhow::bail!("there is no benchmark `{unknown}`; the names are {}", names.join(", "));
+        }
+        for (name, part) in parts {
             if only.is_empty() || only.iter().any(|wanted| wanted == name) {
                 progress.line(&format!("— {name}"));
                 keep(part.await.map_err(|error| error.context(name))?)?;

@@ -61,8 +61,21 @@ fn every_part_runs_and_counts_something() {
         }
         drawn(&out.path().join(format!("{part}.svg")));
     }
-    // Not a test of its own, because its platform would start during the measurements above.
+    // Not tests of their own, because their platforms would start during the measurements above.
     on_sale_counts_every_visit();
+    an_unknown_part_is_rejected();
+}
+
+fn an_unknown_part_is_rejected() {
+    let out = tempfile::tempdir().unwrap();
+    let ran = Command::new(env!("CARGO_BIN_EXE_bench"))
+        .env("E2E_PROGRAM", bench::program::built().unwrap())
+        .args(["all", "--short", "--only", "hot,cold", "--out"])
+        .arg(out.path())
+        .output()
+        .unwrap();
+    let error_output = String::from_utf8_lossy(&ran.stderr);
+    assert!(!ran.status.success() && error_output.contains("no benchmark `cold`"), "{error_output}");
 }
 
 fn on_sale_counts_every_visit() {
