@@ -178,6 +178,24 @@ fn print(outcome: &Outcome) {
             latency.p50, latency.p90, latency.p99, latency.max
         );
     }
+    print_processor_time(outcome);
+    if outcome.errors.is_empty() {
+        println!("\nno errors");
+    } else {
+        println!("\nerrors by code:");
+        for (code, count) in &outcome.errors {
+            println!("{code:<30} {count:>7}");
+        }
+    }
+    if outcome.sold_out {
+        println!("all seats were sold before the end; `up --reset` creates new ones");
+    }
+}
+
+fn print_processor_time(outcome: &Outcome) {
+    if outcome.processor_ms.is_empty() {
+        return println!("\nthe processor time is unknown: a process exited, or this system has no /proc");
+    }
     // The provider and the load generator are not part of the platform.
     let is_platform = |service: &str| service != "provider" && service != bench::LOAD_GENERATOR;
     let platform: f64 =
@@ -189,16 +207,5 @@ fn print(outcome: &Outcome) {
             let name = if apart { service.clone() } else { format!("  {service}") };
             println!("{name:<15} {ms:>6.2}");
         }
-    }
-    if outcome.errors.is_empty() {
-        println!("\nno errors");
-    } else {
-        println!("\nerrors by code:");
-        for (code, count) in &outcome.errors {
-            println!("{code:<30} {count:>7}");
-        }
-    }
-    if outcome.sold_out {
-        println!("all seats were sold before the end; `up --reset` creates new ones");
     }
 }

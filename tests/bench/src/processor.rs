@@ -22,6 +22,11 @@ pub fn used_ms(run: &Run) -> BTreeMap<String, f64> {
     used
 }
 
+/// The number of the platform's processes that still run. The time of one that has exited is lost.
+pub fn running(run: &Run) -> usize {
+    run.processes.iter().filter(|process| ticks(process.pid).is_some()).count()
+}
+
 /// The time of a process and all of its children, such as Postgres' backends. `None` if it does not run.
 fn ticks(pid: u32) -> Option<u64> {
     let own = ticks_in(&std::fs::read_to_string(format!("/proc/{pid}/stat")).ok()?)?;

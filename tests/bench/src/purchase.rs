@@ -38,7 +38,8 @@ pub struct Outcome {
     pub purchases_per_second: f64,
     /// In milliseconds, for the steps `reserve` and `pay` and the whole `purchase`.
     pub latency_ms: BTreeMap<&'static str, Latency>,
-    /// Processor time per purchase by service, all regions together, and that of the load generator.
+    /// Processor time per purchase by service, all regions together, and that of the load generator. Empty if it is
+    /// unknown, because a process exited during the measurement.
     pub processor_ms: BTreeMap<String, f64>,
     /// The number of failed steps by the problem's code.
     pub errors: BTreeMap<String, u64>,
@@ -105,7 +106,7 @@ pub async fn purchases(run: &Run, plan: Plan, progress: &Progress) -> anyhow::Re
 
     progress.line(&format!("{} customers buy through {region}, seats of {shows} shows", plan.clients));
     let bought = Arc::new(AtomicU64::new(0));
-    let used_before = processor::used_ms(run);
+    let (running_before, used_before) = (processor::running(run), processor::used_ms(run));
     let started = Instant::now();
     let until = started + plan.duration;
     let clients: Vec<_> = customers
@@ -124,6 +125,9 @@ pub async fn purchases(run: &Run, plan: Plan, progress: &Progress) -> anyhow::Re
     let seconds = started.elapsed().as_secs_f64();
     let purchases = stats.purchase.len();
     let mut processor_ms = processor::used_ms(run);
+    if processor::running(run) != running_before {
+        processor_ms.clear();
+    }
     for (service, used) in &mut processor_ms {
         *used = (*used - used_before.get(service).copied().unwrap_or(0.0)) / purchases.max(1) as f64;
     }
