@@ -20,7 +20,7 @@ mod turns;
 pub mod whole;
 
 pub use plot::svg;
-pub use processor::LOAD_GENERATOR;
+pub use processor::{LOAD_GENERATOR, TIME_UNKNOWN};
 pub use purchase::{Outcome, Plan, purchases};
 pub use report::{Machine, Report, Target};
 pub use turns::{Line, Turn, Work, take_turns};

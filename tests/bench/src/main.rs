@@ -194,7 +194,7 @@ fn print(outcome: &Outcome) {
 
 fn print_processor_time(outcome: &Outcome) {
     if outcome.processor_ms.is_empty() {
-        return println!("\nthe processor time is unknown: a process exited, or this system has no /proc");
+        return println!("\n{}", bench::TIME_UNKNOWN);
     }
     // The provider and the load generator are not part of the platform.
     let is_platform = |service: &str| service != "provider" && service != bench::LOAD_GENERATOR;

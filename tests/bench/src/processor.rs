@@ -8,23 +8,44 @@ use marquee::launcher::Run;
 pub const LOAD_GENERATOR: &str = "load generator";
 /// The unit of times in `/proc`: `USER_HZ`, which is 100 on all common architectures.
 const TICK_MS: f64 = 10.0;
+/// Printed instead of the processor time if [`Meter::used_ms`] returns `None`.
+pub const TIME_UNKNOWN: &str = "the processor time is unknown: a process exited, or this system has no /proc";
 
-/// The processor time in milliseconds that each service has used since its start, all regions together. Empty on
-/// systems without `/proc`.
-pub fn used_ms(run: &Run) -> BTreeMap<String, f64> {
-    let mut used = BTreeMap::new();
-    let own = (LOAD_GENERATOR, std::process::id());
-    for (name, pid) in run.processes.iter().map(|p| (p.name.as_str(), p.pid)).chain([own]) {
-        if let Some(ticks) = ticks(pid) {
-            *used.entry(name.to_owned()).or_default() += ticks as f64 * TICK_MS;
-        }
-    }
-    used
+/// Measures the processor time of the processes that were running at its start.
+pub struct Meter {
+    processes: Vec<Process>,
 }
 
-/// The number of the platform's processes that still run. The time of one that has exited is lost.
-pub fn running(run: &Run) -> usize {
-    run.processes.iter().filter(|process| ticks(process.pid).is_some()).count()
+struct Process {
+    service: String,
+    pid: u32,
+    ticks_at_start: u64,
+}
+
+impl Meter {
+    /// Measures the platform's processes and this one.
+    pub fn start(run: &Run) -> Self {
+        let own = (LOAD_GENERATOR, std::process::id());
+        Self::of(run.processes.iter().map(|process| (process.name.as_str(), process.pid)).chain([own]))
+    }
+
+    fn of<'a>(processes: impl IntoIterator<Item = (&'a str, u32)>) -> Self {
+        let running = processes.into_iter().filter_map(|(service, pid)| {
+            Some(Process { service: service.to_owned(), pid, ticks_at_start: ticks(pid)? })
+        });
+        Self { processes: running.collect() }
+    }
+
+    /// The milliseconds that each service has used since the start, all regions together. `None` on systems without
+    /// `/proc`, and if a process has exited, because its time is lost.
+    pub fn used_ms(&self) -> Option<BTreeMap<String, f64>> {
+        let mut used = BTreeMap::new();
+        for process in &self.processes {
+            let ticks = ticks(process.pid)?.saturating_sub(process.ticks_at_start);
+            *used.entry(process.service.clone()).or_default() += ticks as f64 * TICK_MS;
+        }
+        (!used.is_empty()).then_some(used)
+    }
 }
 
 /// The time of a process and all of its children, such as Postgres' backends. `None` if it does not run.
@@ -50,5 +71,17 @@ mod tests {
         let stat = "7 (a (strange) name) S 1 7 7 0 -1 4194304 9 9 0 0 10 20 300 4000 20 0 1 0 99 0 0";
         assert_eq!(ticks_in(stat), Some(4330));
         assert_eq!(ticks_in("garbage"), None);
+    }
+
+    #[test]
+    #[cfg(target_os = "linux")]
+    fn the_time_is_unknown_after_a_process_has_exited() {
+        let mut child = std::process::Command::new("sleep").arg("60").spawn().unwrap();
+        let meter = Meter::of([("child", child.id()), ("test", std::process::id())]);
+        let while_running = meter.used_ms();
+        child.kill().unwrap();
+        child.wait().unwrap();
+        assert_eq!(while_running.unwrap().into_keys().collect::<Vec<_>>(), ["child", "test"]);
+        assert_eq!(meter.used_ms(), None);
     }
 }

@@ -17,7 +17,7 @@ use marquee::launcher::{Progress, Run};
 use serde::Serialize;
 use serde_json::json;
 
-use super::processor;
+use super::processor::Meter;
 use super::seats::Seats;
 
 #[derive(Clone, Copy, Debug)]
@@ -106,7 +106,7 @@ pub async fn purchases(run: &Run, plan: Plan, progress: &Progress) -> anyhow::Re
 
     progress.line(&format!("{} customers buy through {region}, seats of {shows} shows", plan.clients));
     let bought = Arc::new(AtomicU64::new(0));
-    let (running_before, used_before) = (processor::running(run), processor::used_ms(run));
+    let meter = Meter::start(run);
     let started = Instant::now();
     let until = started + plan.duration;
     let clients: Vec<_> = customers
@@ -124,12 +124,9 @@ pub async fn purchases(run: &Run, plan: Plan, progress: &Progress) -> anyhow::Re
     }
     let seconds = started.elapsed().as_secs_f64();
     let purchases = stats.purchase.len();
-    let mut processor_ms = processor::used_ms(run);
-    if processor::running(run) != running_before {
-        processor_ms.clear();
-    }
-    for (service, used) in &mut processor_ms {
-        *used = (*used - used_before.get(service).copied().unwrap_or(0.0)) / purchases.max(1) as f64;
+    let mut processor_ms = meter.used_ms().unwrap_or_default();
+    for used in processor_ms.values_mut() {
+        *used /= purchases.max(1) as f64;
     }
     Ok(Outcome {
         gateway: gateway.clone(),

@@ -12,9 +12,10 @@ use serde_json::json;
 
 use super::stage::{Stage, seat_name};
 use crate::designs::Measurement;
+use crate::processor::{Meter, TIME_UNKNOWN};
 use crate::purchase::new_account;
 use crate::turns::{Work, line_of};
-use crate::{Report, Schedule, processor};
+use crate::{Report, Schedule};
 
 /// People per second in the full on-sale.
 const FULL_RATE: f64 = 200_000.0 / 600.0;
@@ -39,7 +40,7 @@ pub async fn on_sale(
     }
 
     let rate = people as f64 / time.as_secs_f64();
-    let used_before = processor::used_ms(&stage.run);
+    let meter = Meter::start(&stage.run);
     let started = Instant::now();
     let arrivals = stream::iter(0..people).map(|n| {
         let (api, account, show) = (&api, &accounts[n % BUYERS], &shows[n / BUYERS]);
@@ -78,22 +79,27 @@ pub async fn on_sale(
     let mut report = Report::new("on-sale", title, "steps", Schedule { rounds: 1, time });
     report.notes.push(format!("\n{}", counts(&visits)));
     report.notes.extend(errors.iter().map(|(reason, count)| format!("failed with {reason}: {count}")));
-    report.notes.push(format!(
-        "\n{:<16} {:>9} {:>11}  cores for 200,000 people in ten minutes",
-        "processor time", "s", "ms a visit"
-    ));
-    for (process, used) in processor::used_ms(&stage.run) {
-        let ms = used - used_before.get(&process).copied().unwrap_or(0.0);
-        // Counting failed visits would make an overloaded platform look cheap.
-        let each = ms / visits.done as f64;
-        let (seconds, cores) = (ms / 1e3, each / 1e3 * FULL_RATE);
-        report.notes.push(format!("{process:<16} {seconds:>9.1} {each:>11.2} {cores:>6.1}"));
-    }
+    report.notes.push(processor_table(&meter, visits.done));
     for (step, seen) in STEPS.into_iter().zip(steps).chain([("whole visit", visits)]) {
         let seen = Measurement { seconds: time.as_secs_f64(), ..seen };
         report.lines.push(line_of(step, Work::Rate(rate), &[seen])?);
     }
     Ok(report)
+}
+
+/// Divides by the completed visits: counting failed ones would make an overloaded platform look cheap.
+fn processor_table(meter: &Meter, completed: u64) -> String {
+    let Some(used) = meter.used_ms() else { return format!("\n{TIME_UNKNOWN}") };
+    let head = format!(
+        "\n{:<16} {:>9} {:>11}  cores for 200,000 people in ten minutes",
+        "processor time", "s", "ms a visit"
+    );
+    let rows = used.into_iter().map(|(service, ms)| {
+        let each = ms / completed as f64;
+        let (seconds, cores) = (ms / 1e3, each / 1e3 * FULL_RATE);
+        format!("{service:<16} {seconds:>9.1} {each:>11.2} {cores:>6.1}")
+    });
+    [head].into_iter().chain(rows).collect::<Vec<_>>().join("\n")
 }
 
 /// Returns a measurement for each of [`STEPS`], or the reason of the failure.
