@@ -71,6 +71,10 @@ pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> 
     let ops = common::ops::serve(ops_listen, "gateway", health, stop.clone());
 
     let serving = async {
+        // Before the tasks start, because they make `/readyz` report that the process is ready.
+        let listener = tokio::net::TcpListener::bind(&config.listen)
+            .await
+            .with_context(|| format!("cannot listen on {}", config.listen))?;
         let tls = config.peer_tls.load()?;
         let edge = Edge::new("gateway", Some(&config.region))?;
         let metrics = Metrics::register()?;
@@ -97,9 +101,6 @@ pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> 
             stop.clone(),
         ));
 
-        let listener = tokio::net::TcpListener::bind(&config.listen)
-            .await
-            .with_context(|| format!("cannot listen on {}", config.listen))?;
         tracing::info!(listen = config.listen, region = %config.region, "the gateway is listening");
         let api = PublicApi::new(app.clone(), edge, &config)?;
         server::serve(listener, api, &app, &config, stop.clone(), DRAIN_TIME).await

@@ -35,15 +35,16 @@ mod wake;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use common::http::{Edge, Port, serve, with_edge};
-use common::ops::Health;
+use anyhow::Context;
+use common::http::{Edge, Port, with_edge};
+use common::ops::{Dependency, Health};
 use common::proto::audit::audit_log_server::AuditLogServer;
 use common::proto::feed::feed_server::FeedServer;
 use common::proto::notices::notices_server::NoticesServer;
 use common::seal::SealingKey;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
-use tokio_util::task::TaskTracker;
+use tokio_util::task::{AbortOnDropHandle, TaskTracker};
 use tonic::transport::Server;
 use tonic::transport::server::TcpIncoming;
 
@@ -62,10 +63,17 @@ const DRAIN: Duration = Duration::from_secs(10);
 pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> {
     config.otlp.start("global", "global")?;
     let health = Health::default();
-    let (postgres, schema, authority) =
-        (health.needs("postgres"), health.needs("schema"), health.needs("authority"));
-    let ops_listen = Config::address(&config.ops_listen)?;
-    let ops = tokio::spawn(common::ops::serve(ops_listen, "global", health, stop.clone()));
+    let needs = ["postgres", "schema", "authority"].map(|name| health.needs(name));
+    let ops = common::ops::serve(Config::address(&config.ops_listen)?, "global", health, stop.clone());
+    let ops = AbortOnDropHandle::new(tokio::spawn(ops));
+    tokio::select! {
+        result = serve(config, needs, stop) => result,
+        result = ops => result?.context("cannot serve the operations port"),
+    }
+}
+
+async fn serve(config: Config, needs: [Dependency; 3], stop: CancellationToken) -> anyhow::Result<()> {
+    let [postgres, schema, authority] = needs;
     // The guard cancels the service's tasks however this function returns.
     let inner = stop.child_token();
     let _guard = inner.clone().drop_guard();
@@ -81,6 +89,11 @@ pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> 
     let app = App::new(config, sealing)?;
     migrations::export_connections(&app.pool);
     start::seed(&app).await?;
+
+    // Before the tasks start, because they make `/readyz` report that the process is ready.
+    let listener = bind(&app.config.listen).await?;
+    let grpc_listener = bind(&app.config.grpc_listen).await?;
+    let tls = app.config.peer_tls.load()?;
 
     let tasks = TaskTracker::new();
     tasks.spawn(app.feed.clone().watch_head(postgres, inner.clone()));
@@ -102,8 +115,6 @@ pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> 
         tasks.spawn(sms::sender::run(app.clone(), provider, inner.clone()));
     }
 
-    let grpc_listener = TcpListener::bind(Config::address(&app.config.grpc_listen)?).await?;
-    let tls = app.config.peer_tls.load()?;
     let feed = feed::server::Server { feed: app.feed.clone(), tls: tls.clone(), stop: inner.clone() };
     let audit = audit::regions::Server { pool: app.pool.clone(), tls: tls.clone() };
     let notices = notices::server::Server { app: app.clone(), tls: tls.clone(), mail_enabled, sms_enabled };
@@ -117,11 +128,10 @@ pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> 
         .serve_with_incoming_shutdown(incoming, inner.clone().cancelled_owned());
     let mut grpc = tokio::spawn(grpc);
 
-    let listener = TcpListener::bind(Config::address(&app.config.listen)?).await?;
     tracing::info!(listen = app.config.listen, grpc_listen = app.config.grpc_listen, "global is listening");
     let port = Port { listener, tls, require_tls: app.config.require_tls };
     let router = with_edge(routes::router(app)?, edge()?);
-    let http = serve(port, router, inner.clone(), DRAIN);
+    let http = common::http::serve(port, router, inner.clone(), DRAIN);
     tokio::select! {
         ended = http => ended?,
         ended = &mut grpc => ended??,
@@ -132,8 +142,11 @@ pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> 
         tracing::warn!("some tasks did not end within the drain time");
     }
     grpc.abort();
-    ops.abort();
     Ok(())
+}
+
+async fn bind(address: &str) -> anyhow::Result<TcpListener> {
+    TcpListener::bind(Config::address(address)?).await.with_context(|| format!("cannot listen on {address}"))
 }
 
 /// `marquee global rotate-keys`: creates a signing key and returns its id. Running services receive the key

@@ -10,7 +10,7 @@ use migrations::Schema;
 use migrations::testing::TestPostgres;
 use reqwest::Method;
 use serde_json::json;
-use support::{Service, config, start};
+use support::{DEADLINE, Service, config, start};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn policy_edits_are_versioned_and_cannot_remove_the_last_admin() {
@@ -343,4 +343,21 @@ async fn rotated_signing_keys_overlap() {
     let metrics = metrics.text().await.unwrap();
     let refusals = "marquee_authority_refusals_total{action=\"\",reason=\"unknown_key\"";
     assert!(metrics.contains(refusals), "{metrics}");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_port_that_is_in_use_fails_the_start() {
+    let postgres = TestPostgres::shared();
+    let url = postgres.create_migrated("global", Schema::Global).await;
+    let occupant = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let taken = || occupant.local_addr().unwrap().to_string();
+    let cannot_listen = format!("cannot listen on {}", taken());
+    for (config, expected) in [
+        (global::Config { listen: taken(), ..config(&url) }, cannot_listen.as_str()),
+        (global::Config { grpc_listen: taken(), ..config(&url) }, cannot_listen.as_str()),
+        (global::Config { ops_listen: taken(), ..config(&url) }, "cannot serve the operations port"),
+    ] {
+        let ended = tokio::time::timeout(DEADLINE, global::run(config, Default::default())).await;
+        assert_eq!(ended.unwrap().unwrap_err().to_string(), expected);
+    }
 }

@@ -104,6 +104,10 @@ impl Service {
         let running = tokio::spawn(global::run(config.clone(), stop.clone()));
         let mut service = Self { config, client: reqwest::Client::new(), stop, running: Some(running) };
         service.until_ready().await;
+        for address in [&service.config.listen, &service.config.grpc_listen] {
+            let connected = std::net::TcpStream::connect(address);
+            assert!(connected.is_ok(), "the service is ready, but does not listen on {address}");
+        }
         service
     }
 
