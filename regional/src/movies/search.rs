@@ -4,6 +4,8 @@
 //! Every sort order is total (the sort key, then the id), and the cursor is the last row's position in it. So pages
 //! neither repeat nor skip a film while films are added and deleted.
 
+use std::ops::RangeInclusive;
+
 use common::catalogue::Movie;
 use common::http::{Page, Paging};
 use common::{CinemaId, Problem, RegionName, text};
@@ -56,10 +58,31 @@ pub enum Sort {
 /// letters in a word of nine result in 0.5 to 0.6.
 const LEAST_SIMILARITY: &str = "SET LOCAL pg_trgm.word_similarity_threshold = 0.42";
 
-/// The filter of all searches. $1 is the folded search text, $2 the same text as a LIKE pattern, $3 the genre,
+/// The lengths of search texts, in characters, that are also searched with two letters swapped. A shorter text would
+/// match too many titles. A longer one is found by its similarity, and each pattern costs one scan of the index.
+const SWAPPED_LENGTHS: RangeInclusive<usize> = 4..=16;
+
+/// LIKE patterns for titles that contain the folded search text, as it is or with two neighbouring letters swapped.
+/// A swap changes up to four trigrams, so the similarity alone does not find “Memento” for “mmeento”.
+fn patterns(q: &str) -> Vec<String> {
+    let mut patterns = vec![text::containing(q)];
+    let letters: Vec<char> = q.chars().collect();
+    if SWAPPED_LENGTHS.contains(&letters.len()) {
+        for (first, pair) in letters.windows(2).enumerate() {
+            if pair[0] != pair[1] && pair.iter().all(|c| c.is_alphabetic()) {
+                let mut swapped = letters.clone();
+                swapped.swap(first, first + 1);
+                patterns.push(text::containing(&String::from_iter(swapped)));
+            }
+        }
+    }
+    patterns
+}
+
+/// The filter of all searches. $1 is the folded search text, $2 its [`patterns`], $3 the genre,
 /// $4 and $5 the first day of the year and of the next year, $6 the region, $7 the cinema. A null matches everything.
 const FILTER: &str = "NOT m.deleted
-    AND ($1::text IS NULL OR m.title_key %> $1 OR m.title_key LIKE $2)
+    AND ($1::text IS NULL OR m.title_key %> $1 OR m.title_key LIKE ANY ($2))
     AND ($3::text IS NULL OR lower(m.genre) = lower($3))
     AND ($4::date IS NULL OR m.release_date >= $4 AND m.release_date < $5::date)
     AND ($6::text IS NULL OR EXISTS (
@@ -75,7 +98,7 @@ impl Sort {
             // exactly.
             Self::Relevance => (
                 "round((2 * word_similarity($1, m.title_key) + similarity($1, m.title_key)
-                     + CASE WHEN m.title_key LIKE $2 THEN 1 ELSE 0 END) * 10000)::integer",
+                     + CASE WHEN m.title_key LIKE ANY ($2) THEN 1 ELSE 0 END) * 10000)::integer",
                 "DESC",
                 "$8::text::integer",
             ),
@@ -214,7 +237,7 @@ async fn run(
     let (key, id) = wanted.after.as_ref().map(|(key, id)| (key, id)).unzip();
     let parameters: [&(dyn ToSql + Sync); 10] = [
         &wanted.q,
-        &wanted.q.as_deref().map(text::containing),
+        &wanted.q.as_deref().map(patterns),
         &wanted.genre,
         &first,
         &next,

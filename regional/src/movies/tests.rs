@@ -92,6 +92,45 @@ async fn titles_are_found_in_spite_of_typos() {
 }
 
 #[tokio::test]
+async fn short_titles_are_found_with_any_two_neighbouring_letters_swapped() {
+    let region = TestRegion::start(None).await;
+    catalogue(&region).await;
+    let wanted = [
+        ("Memento", "memento"),
+        ("Alien", "alien"),
+        ("Jaws", "jaws"),
+        ("The Truman Show", "truman"),
+        ("Сталкер", "сталкер"),
+        // Each is the other with two letters swapped. The title as it was typed must come first.
+        ("Trial", "trial"),
+        ("Trail", "trail"),
+    ];
+    for (title, _) in wanted {
+        keep(&region, &film(title, None, None)).await;
+    }
+    let titles = async |q: &str| {
+        let q: String = q.bytes().map(|byte| format!("%{byte:02X}")).collect();
+        let found = region.get(&format!("/v1/movies?q={q}")).await;
+        found.column("title").into_iter().map(str::to_owned).collect::<Vec<_>>()
+    };
+    for (title, word) in wanted {
+        assert_eq!(titles(word).await[0], title);
+        let letters: Vec<char> = word.chars().collect();
+        for second in 1..letters.len() {
+            let mut typo = letters.clone();
+            typo.swap(second - 1, second);
+            let typo = String::from_iter(typo);
+            let found = titles(&typo).await;
+            assert!(found.iter().take(2).any(|found| found == title), "{typo}: {found:?}");
+        }
+    }
+    // Swapped wildcards stay escaped, and three letters are too few to guess from.
+    for q in ["j%sw", "ja_s%", "a\\%js", "ajw"] {
+        assert_eq!(titles(q).await, [""; 0], "{q}");
+    }
+}
+
+#[tokio::test]
 async fn filters_and_sort_orders_apply_across_pages() {
     let region = TestRegion::start(None).await;
     catalogue(&region).await;
