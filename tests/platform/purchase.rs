@@ -2,6 +2,7 @@
 //! `us`, seats of a show that `eu` owns, while another customer tries to reserve the same seats. Also: sessions,
 //! idempotency keys and conditional requests.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use reqwest::Method;
@@ -137,17 +138,25 @@ async fn finds_a_film(world: &World) -> Value {
     let us = world.gateway("us");
     let shows = list(&us.get("/v1/shows?limit=200").header("x-region", "eu").await.ok(200), "items");
     assert!(!shows.is_empty(), "eu has no upcoming shows in the demo data");
-    let mut long_titled = None;
-    for show in &shows {
-        let movie = us.get(&format!("/v1/movies/{}", text(show, "movie_id"))).await.ok(200);
-        if movie["title"].as_str().is_some_and(|t| t.split_whitespace().any(|w| w.len() >= 7 && w.is_ascii()))
-        {
-            long_titled = Some(movie);
-            break;
+    // Which film is shown next depends on the date and the time of day, so all of them are searched.
+    let mut seen = BTreeSet::new();
+    let mut long_titled = Vec::new();
+    for id in shows.iter().map(|show| text(show, "movie_id")).filter(|id| seen.insert(id.clone())) {
+        let movie = us.get(&format!("/v1/movies/{id}")).await.ok(200);
+        if text(&movie, "title").split_whitespace().any(|w| w.len() >= 7 && w.is_ascii()) {
+            finds_by_misspelt_title(&us, &movie).await;
+            long_titled.push(movie);
         }
     }
-    let movie = long_titled.expect("a film with a long word in its title");
-    let title = text(&movie, "title");
+    us.get("/v1/movies?q=zzqqxxyyww").await.ok(200)["items"]
+        .as_array()
+        .filter(|i| i.is_empty())
+        .expect("no match");
+    long_titled.into_iter().next().expect("a film with a long word in its title")
+}
+
+async fn finds_by_misspelt_title(us: &Client, movie: &Value) {
+    let title = text(movie, "title");
     let typo = misspelt(&title);
     step(&format!("searches for “{typo}”, finds “{title}”, reads its details"));
     let escaped: String = typo
@@ -157,16 +166,12 @@ async fn finds_a_film(world: &World) -> Value {
     let found = us.get(&format!("/v1/movies?q={escaped}")).await.ok(200);
     let place = list(&found, "items").iter().position(|m| m["id"] == movie["id"]);
     assert!(place.is_some_and(|p| p < 5), "“{title}” is not among the first five for “{typo}”: {found}");
-    us.get("/v1/movies?q=zzqqxxyyww").await.ok(200)["items"]
-        .as_array()
-        .filter(|i| i.is_empty())
-        .expect("no match");
-    movie
 }
 
 async fn finds_a_show_of_eu(world: &World, movie: &Value) -> String {
     let us = world.gateway("us");
-    let path = format!("/v1/shows?movie_id={}", text(movie, "id"));
+    // Not the next show: it may start during the journey, which ends its sale.
+    let path = format!("/v1/shows?movie_id={}&from={}", text(movie, "id"), fixtures::in_hours(1));
     let response = us.get(&path).header("x-region", "eu").await;
     assert_eq!(response.header("x-region"), "eu", "{response}");
     let shows = list(&response.ok(200), "items");
