@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex};
 
+use anyhow::Context;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
@@ -11,6 +12,7 @@ use axum::{Json, Router};
 use http::{StatusCode, header};
 use prometheus::{Encoder, TextEncoder};
 use tokio_util::sync::CancellationToken;
+use tokio_util::task::AbortOnDropHandle;
 
 /// The dependencies that a process needs before it can serve. Each is unavailable until it is reported up.
 #[derive(Clone, Default)]
@@ -46,6 +48,22 @@ impl Dependency {
 
     pub fn down(&self, why: impl Into<String>) {
         self.health.lock().insert(self.name, Some(why.into()));
+    }
+}
+
+/// Serves the operations port, as [`serve`] does, until `work` ends, and returns the result of `work`. If the port
+/// cannot be served, `work` is cancelled: a process without probes and metrics must not keep running.
+pub async fn serve_during(
+    listen: SocketAddr,
+    service: &'static str,
+    health: Health,
+    stop: CancellationToken,
+    work: impl Future<Output = anyhow::Result<()>>,
+) -> anyhow::Result<()> {
+    let port = AbortOnDropHandle::new(tokio::spawn(serve(listen, service, health, stop)));
+    tokio::select! {
+        result = work => result,
+        result = port => result?.context("cannot serve the operations port"),
     }
 }
 

@@ -68,7 +68,6 @@ pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> 
     let registry_dependency = health.needs("registry");
     let feed_dependency = health.needs("feed");
     let ops_listen: SocketAddr = config.ops_listen.parse().context("`ops_listen` is not an address")?;
-    let ops = common::ops::serve(ops_listen, "gateway", health, stop.clone());
 
     let serving = async {
         // Before the tasks start, because they make `/readyz` report that the process is ready.
@@ -105,8 +104,5 @@ pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> 
         let api = PublicApi::new(app.clone(), edge, &config)?;
         server::serve(listener, api, &app, &config, stop.clone(), DRAIN_TIME).await
     };
-    tokio::select! {
-        result = serving => result,
-        result = ops => result.context("cannot serve the operations port"),
-    }
+    common::ops::serve_during(ops_listen, "gateway", health, stop.clone(), serving).await
 }

@@ -44,7 +44,7 @@ use common::proto::notices::notices_server::NoticesServer;
 use common::seal::SealingKey;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
-use tokio_util::task::{AbortOnDropHandle, TaskTracker};
+use tokio_util::task::TaskTracker;
 use tonic::transport::Server;
 use tonic::transport::server::TcpIncoming;
 
@@ -64,12 +64,8 @@ pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> 
     config.otlp.start("global", "global")?;
     let health = Health::default();
     let needs = ["postgres", "schema", "authority"].map(|name| health.needs(name));
-    let ops = common::ops::serve(Config::address(&config.ops_listen)?, "global", health, stop.clone());
-    let ops = AbortOnDropHandle::new(tokio::spawn(ops));
-    tokio::select! {
-        result = serve(config, needs, stop) => result,
-        result = ops => result?.context("cannot serve the operations port"),
-    }
+    let ops_listen = Config::address(&config.ops_listen)?;
+    common::ops::serve_during(ops_listen, "global", health, stop.clone(), serve(config, needs, stop)).await
 }
 
 async fn serve(config: Config, needs: [Dependency; 3], stop: CancellationToken) -> anyhow::Result<()> {

@@ -132,12 +132,8 @@ pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> 
     config.otlp.start("regional", config.region.as_str())?;
     let health = Health::default();
     let needs = ["postgres", "registry", "feed", "replication"].map(|name| health.needs(name));
-    let ops = common::ops::serve(config.ops_listen.parse()?, "regional", health.clone(), stop.clone());
-    let mut ops = tokio::spawn(ops);
-    tokio::select! {
-        result = serve(config, needs, stop) => result,
-        result = &mut ops => result?.context("cannot serve the operations port"),
-    }
+    let ops_listen = config.ops_listen.parse()?;
+    common::ops::serve_during(ops_listen, "regional", health, stop.clone(), serve(config, needs, stop)).await
 }
 
 async fn serve(config: Config, needs: [Dependency; 4], stop: CancellationToken) -> anyhow::Result<()> {
