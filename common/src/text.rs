@@ -127,7 +127,9 @@ pub fn search_text(q: Option<&str>) -> Result<Option<String>, Problem> {
         let message = format!("must be at most {MAX_SEARCH_CHARS} characters, without control characters");
         return Err(Problem::invalid("q", message));
     }
-    Ok(Some(fold(q)).filter(|folded| !folded.is_empty()))
+    // Folding expands some characters, `ﷺ` to 18, and the cost of a search grows with the length of its text.
+    let folded: String = fold(q).chars().take(MAX_SEARCH_CHARS).collect();
+    Ok(Some(folded).filter(|folded| !folded.is_empty()))
 }
 
 #[cfg(test)]
@@ -198,5 +200,7 @@ mod tests {
         assert!(search_text(Some("a\0b")).is_err());
         assert!(search_text(Some(&"x".repeat(201))).is_err());
         assert!(search_text(Some(&"é".repeat(200))).is_ok());
+        let expanded = search_text(Some(&"\u{fdfa}".repeat(200))).unwrap().unwrap();
+        assert_eq!(expanded.chars().count(), 200);
     }
 }
