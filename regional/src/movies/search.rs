@@ -62,8 +62,8 @@ const LEAST_SIMILARITY: &str = "SET LOCAL pg_trgm.word_similarity_threshold = 0.
 /// match too many titles. A longer one is found by its similarity, and each pattern costs one scan of the index.
 const SWAPPED_LENGTHS: RangeInclusive<usize> = 4..=16;
 
-/// LIKE patterns for titles that contain the folded search text, as it is or with two neighbouring letters swapped.
-/// A swap changes up to four trigrams, so the similarity alone does not find “Memento” for “mmeento”.
+/// LIKE patterns for titles that contain the folded search text: first as it is, then with two neighbouring letters
+/// swapped. A swap changes up to four trigrams, so the similarity alone does not find “Memento” for “mmeento”.
 fn patterns(q: &str) -> Vec<String> {
     let mut patterns = vec![text::containing(q)];
     let letters: Vec<char> = q.chars().collect();
@@ -94,11 +94,13 @@ impl Sort {
     /// The sort key, its direction, and the expression that converts the cursor's text ($8) to the key's type.
     fn sql(self) -> (&'static str, &'static str, &'static str) {
         match self {
-            // Complete titles rank before parts of longer titles. The key is a whole number, so that cursors compare
-            // exactly.
+            // Complete titles rank before parts of longer titles, and the text as it was typed before its swapped
+            // forms. The key is a whole number, so that cursors compare exactly.
             Self::Relevance => (
                 "round((2 * word_similarity($1, m.title_key) + similarity($1, m.title_key)
-                     + CASE WHEN m.title_key LIKE ANY ($2) THEN 1 ELSE 0 END) * 10000)::integer",
+                     + CASE WHEN m.title_key = $1 THEN 2
+                            WHEN m.title_key LIKE ($2::text[])[1] THEN 1
+                            WHEN m.title_key LIKE ANY ($2) THEN 0.75 ELSE 0 END) * 10000)::integer",
                 "DESC",
                 "$8::text::integer",
             ),

@@ -131,6 +131,21 @@ async fn short_titles_are_found_with_any_two_neighbouring_letters_swapped() {
 }
 
 #[tokio::test]
+async fn the_text_as_it_was_typed_ranks_first() {
+    let region = TestRegion::start(None).await;
+    // The first two have the same trigrams.
+    for title in ["The Planet of the Apes", "Planet of the Apes", "On the Line", "Monsters vs. Aliens"] {
+        keep(&region, &film(title, None, None)).await;
+    }
+    for (q, wanted) in [
+        ("planet%20of%20the%20apes", ["Planet of the Apes", "The Planet of the Apes"]),
+        ("lien", ["Monsters vs. Aliens", "On the Line"]),
+    ] {
+        assert_eq!(region.get(&format!("/v1/movies?q={q}")).await.column("title"), wanted, "{q}");
+    }
+}
+
+#[tokio::test]
 async fn filters_and_sort_orders_apply_across_pages() {
     let region = TestRegion::start(None).await;
     catalogue(&region).await;
