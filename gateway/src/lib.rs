@@ -71,9 +71,7 @@ pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> 
 
     let serving = async {
         // Before the tasks start, because they make `/readyz` report that the process is ready.
-        let listener = tokio::net::TcpListener::bind(&config.listen)
-            .await
-            .with_context(|| format!("cannot listen on {}", config.listen))?;
+        let listener = common::http::bind(&config.listen).await?;
         let tls = config.peer_tls.load()?;
         let edge = Edge::new("gateway", Some(&config.region))?;
         let metrics = Metrics::register()?;

@@ -35,14 +35,12 @@ mod wake;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use anyhow::Context;
-use common::http::{Edge, Port, with_edge};
+use common::http::{Edge, Port, bind, with_edge};
 use common::ops::{Dependency, Health};
 use common::proto::audit::audit_log_server::AuditLogServer;
 use common::proto::feed::feed_server::FeedServer;
 use common::proto::notices::notices_server::NoticesServer;
 use common::seal::SealingKey;
-use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 use tonic::transport::Server;
@@ -87,8 +85,8 @@ async fn serve(config: Config, needs: [Dependency; 3], stop: CancellationToken) 
     start::seed(&app).await?;
 
     // Before the tasks start, because they make `/readyz` report that the process is ready.
-    let listener = bind(&app.config.listen).await?;
-    let grpc_listener = bind(&app.config.grpc_listen).await?;
+    let listener = bind(Config::address(&app.config.listen)?).await?;
+    let grpc_listener = bind(Config::address(&app.config.grpc_listen)?).await?;
     let tls = app.config.peer_tls.load()?;
 
     let tasks = TaskTracker::new();
@@ -139,10 +137,6 @@ async fn serve(config: Config, needs: [Dependency; 3], stop: CancellationToken) 
     }
     grpc.abort();
     Ok(())
-}
-
-async fn bind(address: &str) -> anyhow::Result<TcpListener> {
-    TcpListener::bind(Config::address(address)?).await.with_context(|| format!("cannot listen on {address}"))
 }
 
 /// `marquee global rotate-keys`: creates a signing key and returns its id. Running services receive the key

@@ -138,9 +138,7 @@ pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> 
 
 async fn serve(config: Config, needs: [Dependency; 4], stop: CancellationToken) -> anyhow::Result<()> {
     let [postgres, registered, feed, replication_ready] = needs;
-    let listener = tokio::net::TcpListener::bind(&config.listen)
-        .await
-        .with_context(|| format!("cannot listen on {}", config.listen))?;
+    let listener = common::http::bind(&config.listen).await?;
     let replication = engine::run::bind(&config.replication.listen).context("cannot bind the peers' port")?;
     let guard = Guard::default();
     let (url, connections) = (config.postgres_url.reveal_setting(), config.postgres_connections);

@@ -20,7 +20,7 @@ pub use extract::{
     reject_invalid_fields,
 };
 pub use fast_path::FastPath;
-pub use server::{Port, accept, serve, serve_with_fast_path};
+pub use server::{Port, accept, bind, serve, serve_with_fast_path};
 
 /// `{"items": [...], "next_cursor": "…" or null}`
 #[derive(Debug, serde::Serialize, utoipa::ToSchema)]

@@ -1,11 +1,13 @@
 //! The HTTP/1 and HTTP/2 server of a service's public port.
 
 use std::convert::Infallible;
+use std::fmt::Display;
 use std::future::{Ready, ready};
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use anyhow::Context;
 use axum::Router;
 use axum::body::Body;
 use axum::extract::{ConnectInfo, Request};
@@ -19,7 +21,7 @@ use hyper::service::Service;
 use hyper_util::rt::{TokioExecutor, TokioIo};
 use hyper_util::server::conn::auto;
 use hyper_util::server::graceful::GracefulShutdown;
-use tokio::net::{TcpListener, TcpStream};
+use tokio::net::{TcpListener, TcpStream, ToSocketAddrs};
 use tokio_util::sync::CancellationToken;
 use tower::ServiceExt;
 use tower::util::Oneshot;
@@ -31,6 +33,11 @@ use crate::tls::{Operator, Tls};
 
 /// The pause after `accept` fails, for example because too many files are open.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
+
+/// Binds a listener. The error names the address.
+pub async fn bind(address: impl ToSocketAddrs + Display) -> anyhow::Result<TcpListener> {
+    TcpListener::bind(&address).await.with_context(|| format!("cannot listen on {address}"))
+}
 
 /// A listener, and the connections that it accepts.
 pub struct Port {
