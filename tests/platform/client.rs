@@ -8,6 +8,7 @@ use std::pin::Pin;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
+use marquee::api::encode;
 use reqwest::header::{HeaderMap, HeaderValue};
 use reqwest::{Method, StatusCode};
 use serde_json::Value;
@@ -111,14 +112,7 @@ impl Request {
     }
 
     pub fn form(self, fields: &[(&str, &str)]) -> Self {
-        let escape = |text: &str| {
-            let bytes = text.bytes().map(|b| match b {
-                b'A'..=b'Z' | b'a'..=b'z' | b'0'..=b'9' | b'-' | b'_' | b'.' => char::from(b).to_string(),
-                _ => format!("%{b:02X}"),
-            });
-            bytes.collect::<String>()
-        };
-        let pairs: Vec<String> = fields.iter().map(|(k, v)| format!("{}={}", escape(k), escape(v))).collect();
+        let pairs: Vec<String> = fields.iter().map(|(k, v)| format!("{}={}", encode(k), encode(v))).collect();
         self.raw("application/x-www-form-urlencoded", pairs.join("&").into_bytes())
     }
 

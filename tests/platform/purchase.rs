@@ -5,6 +5,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use marquee::api::encode;
 use reqwest::Method;
 use serde_json::{Value, json};
 
@@ -159,11 +160,7 @@ async fn finds_by_misspelt_title(us: &Client, movie: &Value) {
     let title = text(movie, "title");
     let typo = misspelt(&title);
     step(&format!("searches for “{typo}”, finds “{title}”, reads its details"));
-    let escaped: String = typo
-        .bytes()
-        .map(|b| if b.is_ascii_alphanumeric() { char::from(b).to_string() } else { format!("%{b:02X}") })
-        .collect();
-    let found = us.get(&format!("/v1/movies?q={escaped}")).await.ok(200);
+    let found = us.get(&format!("/v1/movies?q={}", encode(&typo))).await.ok(200);
     let place = list(&found, "items").iter().position(|m| m["id"] == movie["id"]);
     assert!(place.is_some_and(|p| p < 5), "“{title}” is not among the first five for “{typo}”: {found}");
 }

@@ -109,7 +109,7 @@ async fn short_titles_are_found_with_any_two_neighbouring_letters_swapped() {
         keep(&region, &film(title, None, None)).await;
     }
     let titles = async |q: &str| {
-        let q: String = q.bytes().map(|byte| format!("%{byte:02X}")).collect();
+        let q: String = form_urlencoded::byte_serialize(q.as_bytes()).collect();
         let found = region.get(&format!("/v1/movies?q={q}")).await;
         found.column("title").into_iter().map(str::to_owned).collect::<Vec<_>>()
     };
