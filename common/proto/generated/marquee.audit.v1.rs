@@ -33,6 +33,15 @@ pub struct Line {
     /// the region of the action; for a show, its home region
     #[prost(string, tag = "9")]
     pub region: ::prost::alloc::string::String,
+    /// The last three are empty unless the sender knows the cinema that the line concerns.
+    #[prost(string, tag = "10")]
+    pub cinema_id: ::prost::alloc::string::String,
+    /// the cinema's company
+    #[prost(string, tag = "11")]
+    pub company_id: ::prost::alloc::string::String,
+    /// JSON: the names of the cinema, the hall, the film and the booking
+    #[prost(string, tag = "12")]
+    pub about: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct TellReply {

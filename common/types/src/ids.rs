@@ -296,6 +296,8 @@ global_id!(/// A sign-in on one device; it ends at logout.
     SessionId, "ses");
 global_id!(/// A company that runs cinemas.
     CompanyId, "cmp");
+global_id!(/// An invitation to join a company's team.
+    InvitationId, "inv");
 global_id!(/// A film of the catalogue.
     MovieId, "mov");
 global_id!(/// An entry of the audit log.
