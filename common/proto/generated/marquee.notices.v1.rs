@@ -183,6 +183,68 @@ pub struct ConfirmationReply {
     #[prost(uint32, tag = "2")]
     pub retry_after_secs: u32,
 }
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct ReturnRequest {
+    /// the calling region
+    #[prost(string, tag = "1")]
+    pub region: ::prost::alloc::string::String,
+    #[prost(message, repeated, tag = "2")]
+    pub recipients: ::prost::alloc::vec::Vec<ReturnRecipient>,
+    #[prost(string, tag = "3")]
+    pub language: ::prost::alloc::string::String,
+    #[prost(string, tag = "4")]
+    pub cinema: ::prost::alloc::string::String,
+    #[prost(string, tag = "5")]
+    pub distributor: ::prost::alloc::string::String,
+    /// the first business day, such as 2026-12-17
+    #[prost(string, tag = "6")]
+    pub from: ::prost::alloc::string::String,
+    /// the last one
+    #[prost(string, tag = "7")]
+    pub to: ::prost::alloc::string::String,
+    #[prost(message, repeated, tag = "8")]
+    pub films: ::prost::alloc::vec::Vec<ReturnFilm>,
+    /// the CSV file with a row for each show and category
+    #[prost(string, tag = "9")]
+    pub file: ::prost::alloc::string::String,
+    /// who asked for it; empty: a schedule is due
+    #[prost(string, tag = "10")]
+    pub staff_id: ::prost::alloc::string::String,
+    /// the client address of staff, for the limits on mails
+    #[prost(string, tag = "11")]
+    pub staff_address: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ReturnRecipient {
+    /// a UUID
+    #[prost(string, tag = "1")]
+    pub mail_id: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub address: ::prost::alloc::string::String,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ReturnFilm {
+    #[prost(string, tag = "1")]
+    pub title: ::prost::alloc::string::String,
+    /// such as "IMDb tt0032138"
+    #[prost(string, repeated, tag = "2")]
+    pub external_ids: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    #[prost(int64, tag = "3")]
+    pub admissions: i64,
+    /// such as "12.50 EUR"
+    #[prost(string, tag = "4")]
+    pub gross: ::prost::alloc::string::String,
+    #[prost(string, tag = "5")]
+    pub net: ::prost::alloc::string::String,
+}
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ReturnReply {
+    #[prost(enumeration = "Refusal", tag = "1")]
+    pub refusal: i32,
+    /// for REFUSAL_TOO_MANY_MESSAGES
+    #[prost(uint32, tag = "2")]
+    pub retry_after_secs: u32,
+}
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, ::prost::Enumeration)]
 #[repr(i32)]
 pub enum Refusal {
@@ -366,6 +428,28 @@ pub mod notices_client {
                 );
             self.inner.unary(req, path, codec).await
         }
+        /// Mails a cinema's return to a distributor; from platform version 3. Of several mails with the same id, one is sent.
+        pub async fn send_return(
+            &mut self,
+            request: impl tonic::IntoRequest<super::ReturnRequest>,
+        ) -> std::result::Result<tonic::Response<super::ReturnReply>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/marquee.notices.v1.Notices/SendReturn",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("marquee.notices.v1.Notices", "SendReturn"));
+            self.inner.unary(req, path, codec).await
+        }
     }
 }
 /// Generated server implementations.
@@ -395,6 +479,11 @@ pub mod notices_server {
             tonic::Response<super::ConfirmationReply>,
             tonic::Status,
         >;
+        /// Mails a cinema's return to a distributor; from platform version 3. Of several mails with the same id, one is sent.
+        async fn send_return(
+            &self,
+            request: tonic::Request<super::ReturnRequest>,
+        ) -> std::result::Result<tonic::Response<super::ReturnReply>, tonic::Status>;
     }
     #[derive(Debug)]
     pub struct NoticesServer<T> {
@@ -545,6 +634,49 @@ pub mod notices_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = PrepareConfirmationSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/marquee.notices.v1.Notices/SendReturn" => {
+                    #[allow(non_camel_case_types)]
+                    struct SendReturnSvc<T: Notices>(pub Arc<T>);
+                    impl<T: Notices> tonic::server::UnaryService<super::ReturnRequest>
+                    for SendReturnSvc<T> {
+                        type Response = super::ReturnReply;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::ReturnRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as Notices>::send_return(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = SendReturnSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(

@@ -302,6 +302,8 @@ global_id!(/// A film of the catalogue.
     MovieId, "mov");
 global_id!(/// An entry of the audit log.
     AuditId, "aud");
+global_id!(/// The days on which a cinema mails its return to a distributor.
+    ReturnScheduleId, "rts");
 regional_id!(/// A cinema: a building with halls.
     CinemaId, "cin");
 regional_id!(/// A hall of a cinema.
