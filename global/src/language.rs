@@ -62,6 +62,7 @@ pub struct Texts {
     pub order_canceled: Notice,
     pub order_refunded: Notice,
     pub refund_owed: Notice,
+    pub distributor_return: ReturnMail,
     pub parts: Parts,
     pub details: Details,
     pub refunds: Refunds,
@@ -97,6 +98,17 @@ pub struct LinksMail {
 #[serde(deny_unknown_fields)]
 pub struct Message {
     pub message: String,
+}
+
+/// `{films}` in the body is the title and `figures` for each film.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ReturnMail {
+    pub subject: String,
+    pub body: String,
+    pub figures: String,
+    /// Of more than one day.
+    pub period: String,
 }
 
 /// A notice about an order, as a mail and as a text message.

@@ -16,7 +16,7 @@ use crate::accounts::{
     api_keys, auth, email, guests, me, password, phone, recover, second_factor, sessions, token, users,
 };
 use crate::app::App;
-use crate::companies::{handlers as companies, team};
+use crate::companies::{handlers as companies, shop, team};
 use crate::movies::{handlers as movies, import};
 use crate::policy::handlers as policies;
 use crate::{audit, jwks};
@@ -62,6 +62,9 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/companies", Role("company", "create")),
     ("GET", "/v1/companies/{id}", RoleInBody("company", "read")),
     ("PATCH", "/v1/companies/{id}", Role("company", "write")),
+    ("GET", "/v1/companies/{id}/brand", Public),
+    ("GET", "/v1/companies/{id}/shop", Public),
+    ("PUT", "/v1/companies/{id}/shop", Role("company", "write")),
     ("GET", "/v1/companies/{id}/team", Role("team", "read")),
     ("POST", "/v1/companies/{id}/team", Role("team", "write")),
     ("PUT", "/v1/companies/{id}/team/{user}", Role("team", "write")),
@@ -114,6 +117,8 @@ fn documented() -> OpenApiRouter<App> {
         .routes(routes!(users::set_roles))
         .routes(routes!(companies::list, companies::create))
         .routes(routes!(companies::get, companies::update))
+        .routes(routes!(shop::brand))
+        .routes(routes!(shop::get, shop::replace))
         .routes(routes!(team::list, team::add))
         .routes(routes!(team::set_roles, team::remove))
         .routes(routes!(team::reset_second_factor))

@@ -5,6 +5,7 @@
 pub mod handlers;
 pub mod problems;
 pub mod regions;
+pub mod shop;
 pub mod store;
 pub mod team;
 

@@ -26,12 +26,14 @@ pub enum Kind {
     GuestLinks,
     /// A text message with the code that verifies its number.
     PhoneCode,
+    /// A cinema's return to a distributor.
+    DistributorReturn,
     /// A notice about an order.
     Notice(notices::Kind),
 }
 
 impl Kind {
-    pub const ALL: [Self; 15] = [
+    pub const ALL: [Self; 16] = [
         Self::Verify,
         Self::Reset,
         Self::PasswordChanged,
@@ -39,6 +41,7 @@ impl Kind {
         Self::SecondFactorChanged,
         Self::GuestLinks,
         Self::PhoneCode,
+        Self::DistributorReturn,
         Self::Notice(notices::Kind::OrderConfirmed),
         Self::Notice(notices::Kind::ShowCanceled),
         Self::Notice(notices::Kind::ShowRescheduled),
@@ -58,6 +61,7 @@ impl Kind {
             Self::SecondFactorChanged => "second_factor_changed",
             Self::GuestLinks => "guest_links",
             Self::PhoneCode => "phone_code",
+            Self::DistributorReturn => "distributor_return",
             Self::Notice(kind) => kind.as_str(),
         }
     }
@@ -71,6 +75,7 @@ impl Kind {
             | Self::SecondFactorChanged
             | Self::GuestLinks
             | Self::PhoneCode
+            | Self::DistributorReturn
             | Self::Notice(_) => None,
         }
     }

@@ -23,7 +23,7 @@ use crate::app::App;
 use crate::fault::Result;
 use crate::message_limits;
 use crate::metrics::METRICS;
-use crate::notices::of_kind;
+use crate::notices::{of_kind, returns};
 
 /// The pauses between the attempts of one message.
 const RETRIES: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(600));
@@ -170,8 +170,9 @@ async fn send(
 
 /// Mails about accounts expire whatever delayed them: a late one would alarm its reader, who can request another.
 fn gives_up(kind: Option<Kind>, error: &SendError, age: SignedDuration) -> bool {
-    let may_have_tickets = matches!(kind, None | Some(Kind::Notice(_) | Kind::GuestLinks));
-    age > GIVE_UP_AFTER && (!may_have_tickets || matches!(error, SendError::Deferred(_)))
+    let must_arrive =
+        matches!(kind, None | Some(Kind::Notice(_) | Kind::DistributorReturn | Kind::GuestLinks));
+    age > GIVE_UP_AFTER && (!must_arrive || matches!(error, SendError::Deferred(_)))
 }
 
 pub fn age(claimed: &Claimed) -> SignedDuration {
@@ -194,6 +195,12 @@ async fn attempt(
     let Some(kind) = claimed.kind else {
         return Ok(Err(SendError::Temporary("this release does not know the kind".into())));
     };
+    if kind == Kind::DistributorReturn {
+        return Ok(match returns::message(app.config.mail.sender(), claimed) {
+            Ok(message) => transport.send(claimed.id, message).await.map(|()| Outcome::Sent),
+            Err(unsent) => Err(unsent),
+        });
+    }
     let mut token = String::new();
     let mut address = claimed.address.clone();
     let mut language = claimed.language.clone();

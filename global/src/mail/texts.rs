@@ -37,7 +37,7 @@ pub fn compose(texts: &'static Texts, kind: Kind, token: &str, link_url: &str) -
             let mail = &texts.second_factor_changed;
             Text { subject: &mail.subject, body: mail.body.clone() }
         }
-        Kind::GuestLinks | Kind::PhoneCode | Kind::Notice(_) => return None,
+        Kind::GuestLinks | Kind::PhoneCode | Kind::DistributorReturn | Kind::Notice(_) => return None,
     })
 }
 

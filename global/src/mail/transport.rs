@@ -86,6 +86,17 @@ pub fn message(
     text: Text,
     attachments: Vec<SinglePart>,
 ) -> Result<Message, SendError> {
+    message_about(id, from, to, (text.subject, &text.body), attachments)
+}
+
+/// Like [`message`], with a subject that is composed for this mail.
+pub fn message_about(
+    id: Uuid,
+    from: &Mailbox,
+    to: &str,
+    (subject, body): (&str, &str),
+    attachments: Vec<SinglePart>,
+) -> Result<Message, SendError> {
     let ours = |e: &dyn std::fmt::Display| SendError::SenderRefused(format!("cannot build the mail: {e}"));
     // Outboxes of earlier releases contain addresses with international domains, which not every server accepts.
     let to: Address = common::email::canonical(to)
@@ -93,7 +104,7 @@ pub fn message(
         .map_err(|_| SendError::Refused("the address is invalid".into()))?;
     let envelope = Envelope::new(Some(from.email.clone()), vec![to.clone()]).map_err(|e| ours(&e))?;
     let to = Mailbox::new(None, to);
-    let lines = text.body.replace('\n', "\r\n");
+    let lines = body.replace('\n', "\r\n");
     let body = if lines.is_ascii() && lines.lines().all(|line| line.len() <= MAX_LINE_BYTES) {
         // Not encoded: an encoding would split the link over two lines, which not every mail client repairs.
         Body::dangerous_pre_encoded(lines.into_bytes(), ContentTransferEncoding::SevenBit)
@@ -108,7 +119,7 @@ pub fn message(
         .envelope(envelope)
         .from(from.clone())
         .to(to)
-        .subject(text.subject)
+        .subject(subject)
         // RFC 3834: prevents automatic replies such as holiday notices.
         .header(AutoSubmitted);
     let message = if attachments.is_empty() {

@@ -8,6 +8,7 @@
 
 mod confirmation;
 mod details;
+pub mod returns;
 pub mod server;
 mod texts;
 

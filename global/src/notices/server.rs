@@ -4,12 +4,13 @@
 use common::UserId;
 use common::proto::notices::notices_server::Notices;
 use common::proto::notices::{
-    ConfirmationReply, ConfirmationRequest, Notice, Refusal, TellReply, TellRequest,
+    ConfirmationReply, ConfirmationRequest, Notice, Refusal, ReturnReply, ReturnRequest, TellReply,
+    TellRequest,
 };
 use http::StatusCode;
 use tonic::{Request, Response, Status};
 
-use super::{Recipient, ValidNotice, confirmation, texts};
+use super::{Recipient, ValidNotice, confirmation, returns, texts};
 use crate::accounts::guests::adoption;
 use crate::accounts::store;
 use crate::app::App;
@@ -58,16 +59,33 @@ impl Notices for Server {
             let refusal = Refusal::NoMail.into();
             return Ok(Response::new(ConfirmationReply { refusal, retry_after_secs: 0 }));
         }
-        let (refusal, retry_after_secs) = match confirmation::prepare(&self.app, &request).await {
-            Ok(refusal) => (refusal, 0),
-            Err(fault) => match fault.into_problem() {
-                problem if problem.status == StatusCode::TOO_MANY_REQUESTS => {
-                    (Refusal::TooManyMessages, problem.retry_after_secs.unwrap_or(1))
-                }
-                problem => return Err(Status::unavailable(problem.detail)),
-            },
-        };
+        let (refusal, retry_after_secs) = refusal_of(confirmation::prepare(&self.app, &request).await)?;
         Ok(Response::new(ConfirmationReply { refusal: refusal.into(), retry_after_secs }))
+    }
+
+    async fn send_return(
+        &self,
+        request: Request<ReturnRequest>,
+    ) -> std::result::Result<Response<ReturnReply>, Status> {
+        let caller = self.tls.caller(&request);
+        let request = request.into_inner();
+        caller_region::authenticate(&caller, &request.region)?;
+        let (refusal, retry_after_secs) = match self.mail_enabled {
+            true => refusal_of(returns::enqueue(&self.app, request).await)?,
+            false => (Refusal::NoMail, 0),
+        };
+        Ok(Response::new(ReturnReply { refusal: refusal.into(), retry_after_secs }))
+    }
+}
+
+/// The refusal, and after how many seconds the limits on mails allow another one.
+fn refusal_of(result: Result<Refusal>) -> std::result::Result<(Refusal, u32), Status> {
+    match result.map_err(|fault| fault.into_problem()) {
+        Ok(refusal) => Ok((refusal, 0)),
+        Err(problem) if problem.status == StatusCode::TOO_MANY_REQUESTS => {
+            Ok((Refusal::TooManyMessages, problem.retry_after_secs.unwrap_or(1)))
+        }
+        Err(problem) => Err(Status::unavailable(problem.detail)),
     }
 }
 
