@@ -75,4 +75,4 @@ function Door({ cinema }: { cinema: Cinema }) {
   );
 }
 
-mountStaff(text.title, Door);
+mountStaff(text.title, Door, { wide: true });

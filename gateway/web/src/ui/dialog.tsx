@@ -9,7 +9,7 @@ interface Props {
   children: ComponentChildren;
 }
 
-/** A modal dialog that is open while it is rendered. The browser manages the focus. */
+/** A modal dialog that is open while it is rendered. Its first field gets the focus. */
 export function Dialog({ title, onClose, children }: Props) {
   const element = useRef<HTMLDialogElement>(null);
   const id = useId();
@@ -17,6 +17,9 @@ export function Dialog({ title, onClose, children }: Props) {
   useLayoutEffect(() => {
     const dialog = element.current!;
     dialog.showModal();
+    // The browser would choose the button that closes.
+    if (!dialog.querySelector('[autofocus]'))
+      dialog.querySelector<HTMLElement>(':is(input,select,textarea):enabled')?.focus();
     return () => dialog.close();
   }, []);
   return (

@@ -47,7 +47,7 @@ for (const [page, budget] of Object.entries(BUDGETS)) {
     t.diagnostic(
       `${script.toFixed(1)} kB of script, ${styles.toFixed(1)} kB of CSS, ${html.toFixed(1)} kB of HTML, ${files} files`,
     );
-    assert.ok(script <= budget && styles <= (budget > 30 ? 6 : 4) && html <= 3, `${script} ${styles} ${html}`);
+    assert.ok(script <= budget && styles <= (budget > 60 ? 8 : budget > 30 ? 6 : 4) && html <= 3, `${script} ${styles} ${html}`);
     // With the layout and the event stream, a show's page makes six requests.
     if (page === 'show') assert.ok(files <= 4, `${files} files`);
   });

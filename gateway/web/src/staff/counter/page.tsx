@@ -55,4 +55,4 @@ function Counter() {
   );
 }
 
-mountStaff(text.title, Counter);
+mountStaff(text.title, Counter, { wide: true });

@@ -1,6 +1,7 @@
-// What all staff pages have in common: their navigation, and the cinema that they are about.
+// What all staff pages have in common: the sidebar, the search box, and the cinema that they are about.
 
 import type { ComponentChildren } from 'preact';
+import { useRef, useState } from 'preact/hooks';
 
 import { visitor } from '../../api/session.ts';
 import type { Cinema } from '../../api/types.ts';
@@ -11,38 +12,55 @@ import { mount, setTitle } from '../../ui/mount.tsx';
 import { ProblemPage } from '../../ui/problem.tsx';
 import { SignedIn } from '../../ui/signed-in.tsx';
 import { setPageCurrency } from '../../ui/time.ts';
-import { isStaff, useWorkplace } from './workplace.ts';
+import { type Link, sections } from './menu.ts';
+import { Search } from './search.tsx';
+import { isStaff, mayAddCinemas, useWorkplace, type Workplace } from './workplace.ts';
 
-const PAGES = [
-  ['/staff', text.pages.today],
-  ['/staff/door', text.pages.door],
-  ['/staff/shows', text.pages.shows],
-  ['/staff/prices', text.pages.prices],
-  ['/staff/bookings', text.pages.bookings],
-  ['/staff/gift-codes', text.pages.giftCodes],
-  ['/staff/reports', text.pages.reports],
-] as const;
+interface Options {
+  /** The sidebar stays folded, because the page needs the whole screen. */
+  wide?: boolean;
+}
 
-export function mountStaff(title: string, Page: (props: { cinema: Cinema }) => ComponentChildren): void {
+/** Mounts a page about one cinema. */
+export function mountStaff(
+  title: string,
+  Page: (props: { cinema: Cinema }) => ComponentChildren,
+  options: Options = {},
+): void {
+  mountFramed(title, options, ({ cinema, cinemas }) =>
+    cinema ? <Page key={cinema.id} cinema={cinema} /> : cinemas && <NoCinema title={title} />,
+  );
+}
+
+/** Mounts a page that also works before there is a cinema. */
+export function mountOffice(
+  title: string,
+  Page: (props: { cinema: Cinema | undefined; cinemas: Cinema[] }) => ComponentChildren,
+  options: Options = {},
+): void {
+  mountFramed(title, options, ({ cinema, cinemas, problem }) => {
+    // Accounts and films do not depend on the region whose cinemas cannot be listed.
+    const known = cinemas ?? (problem && cinema && [cinema]);
+    return known && <Page key={cinema?.id} cinema={cinema} cinemas={known} />;
+  });
+}
+
+/** `undefined` while the workplace is unknown. */
+type Content = (workplace: Workplace) => ComponentChildren;
+
+function mountFramed(title: string, { wide = false }: Options, content: Content): void {
   setTitle(title);
   mount(() => (
     <SignedIn title={title}>
       <ForStaff title={title}>
-        <AtWork>{cinema => <Page cinema={cinema} />}</AtWork>
+        <Frame wide={wide} content={content} />
       </ForStaff>
     </SignedIn>
   ));
 }
 
 function ForStaff({ title, children }: { title: string; children: ComponentChildren }) {
-  if (isStaff(useStore(visitor))) {
-    return (
-      <>
-        <NeedsSecondFactor />
-        {children}
-      </>
-    );
-  }
+  if (isStaff(useStore(visitor))) return <>{children}</>;
   return (
     <section class="empty">
       <h1>{title}</h1>
@@ -51,21 +69,48 @@ function ForStaff({ title, children }: { title: string; children: ComponentChild
   );
 }
 
-function AtWork({ children }: { children: (cinema: Cinema) => ComponentChildren }) {
-  const { cinema, cinemas, hasNone, choose, problem, reload } = useWorkplace();
+export const NoCinema = ({ title }: { title: string }) => (
+  <>
+    <h1 class="staff-title">{title}</h1>
+    <div class="blank">
+      <p role="status">{mayAddCinemas() ? text.needsCinema : text.noCinema}</p>
+      {mayAddCinemas() && (
+        <a class="button primary" href="/staff/cinemas?new">
+          {text.addCinema}
+        </a>
+      )}
+    </div>
+  </>
+);
+
+function Frame({ wide, content }: { wide: boolean; content: Content }) {
+  const workplace = useWorkplace();
+  const { cinema, cinemas = [], choose, problem, reload } = workplace;
   setPageCurrency(cinema?.currency);
-  const here = location.pathname;
+  const [isOpen, setOpen] = useState(false);
+  const button = useRef<HTMLButtonElement>(null);
+  const menu = sections(location.pathname);
+  const tabs = menu.find(section => section.some(({ isHere }) => isHere)) ?? [];
+  const closeOnEscape = (event: KeyboardEvent) => {
+    if (event.key !== 'Escape' || !isOpen) return;
+    setOpen(false);
+    button.current!.focus();
+  };
   return (
-    <>
-      <div class="staff-bar">
-        <nav aria-label={text.navigation}>
-          {PAGES.map(([address, name]) => (
-            <a key={address} href={address} aria-current={here === address ? 'page' : undefined}>
-              {name}
-            </a>
-          ))}
-        </nav>
-        {cinemas.length > 1 && (
+    <div class={wide ? 'office folded' : 'office'}>
+      <div class="office-menu" onKeyDown={closeOnEscape}>
+        <button ref={button} type="button" class="button small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          {text.menu}
+        </button>
+        <Links
+          label={text.navigation}
+          links={menu.map(section => ({ ...section[0]!, isHere: section === tabs }))}
+          class="sidebar"
+        />
+      </div>
+      <div class="office-bar">
+        <Search cinema={cinema} />
+        {cinemas.length > 1 ? (
           <select
             aria-label={text.cinema}
             value={cinema?.id}
@@ -77,19 +122,25 @@ function AtWork({ children }: { children: (cinema: Cinema) => ComponentChildren 
               </option>
             ))}
           </select>
+        ) : (
+          cinema && <span>{cinema.name}</span>
         )}
       </div>
-      {cinema ? (
-        <div key={cinema.id}>{children(cinema)}</div>
-      ) : hasNone ? (
-        <p class="lead" role="status">
-          {text.noCinema}
-        </p>
-      ) : problem ? (
-        <ProblemPage problem={problem} retry={reload} />
-      ) : (
-        <div class="loading" />
-      )}
-    </>
+      <div class="office-page" onPointerDown={() => setOpen(false)}>
+        <NeedsSecondFactor />
+        {tabs.length > 1 && <Links label={text.sections} links={tabs} class="office-tabs" />}
+        {content(workplace) ?? (problem ? <ProblemPage problem={problem} retry={reload} /> : <div class="loading" />)}
+      </div>
+    </div>
   );
 }
+
+const Links = ({ label, links, ...rest }: { label: string; links: Link[]; class: string }) => (
+  <nav class={rest.class} aria-label={label}>
+    {links.map(({ address, name, isHere }) => (
+      <a key={address} href={address} aria-current={isHere ? 'page' : undefined}>
+        {name}
+      </a>
+    ))}
+  </nav>
+);

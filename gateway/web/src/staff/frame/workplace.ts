@@ -7,6 +7,7 @@ import { Problem } from '../../api/problem.ts';
 import { chosenRegion } from '../../api/region.ts';
 import { visitor, type Visitor } from '../../api/session.ts';
 import { store, stored } from '../../api/storage.ts';
+import { createStore } from '../../api/store.ts';
 import type { Cinema } from '../../api/types.ts';
 import { locale } from '../../text/language.ts';
 import { useLoad } from '../../ui/hooks.ts';
@@ -27,6 +28,15 @@ export const isPlannerOfRegion = () => grantsIn(workplace).some(grant => isForPl
 /** Whether the signed-in person maintains the catalogue of films. */
 export const isAdmin = () => grants().some(grant => grant.role === 'admin' && !isScoped(grant));
 
+/** Whether the signed-in person plans in any cinema. */
+export const isManager = () => grants().some(isForPlanners);
+/** Whether the signed-in person runs the company of this cinema, or any company if there is no cinema. */
+export const isOwner = () =>
+  isAdmin() || (workplace ? grantsIn(workplace) : grants()).some(({ role }) => role === 'owner' || role === 'admin');
+export const mayAddCinemas = () => grants().some(grant => isForPlanners(grant) && !grant.cinema_id);
+/** The companies that the person's roles name. */
+export const ownCompanyIds = (): string[] => [...new Set(grants().flatMap(({ company_id }) => company_id ?? []))];
+
 function ofRegion(region: string | undefined): Promise<Cinema[]> {
   const headers = region ? { 'x-region': region } : undefined;
   return allPages(cursor => read('/v1/cinemas', { query: { limit: 200, cursor }, ...(headers && { headers }) }));
@@ -46,6 +56,8 @@ async function byId(id: string): Promise<Cinema[]> {
   }
 }
 
+const byName = (cinemas: Cinema[]) => cinemas.sort((a, b) => a.name.localeCompare(b.name, locale));
+
 async function listCinemas(): Promise<Cinema[]> {
   const regions = grants().flatMap(grant => (isScoped(grant) ? [] : [grant.region ?? chosenRegion()]));
   const lists = grants().some(grant => isScoped(grant) && !grant.cinema_id)
@@ -55,21 +67,46 @@ async function listCinemas(): Promise<Cinema[]> {
         ...[...new Set(grants().flatMap(({ cinema_id }) => cinema_id ?? []))].map(byId),
       ];
   const cinemas = new Map((await Promise.all(lists)).flat().map(cinema => [cinema.id, cinema]));
-  return [...cinemas.values()]
-    .filter(cinema => grantsIn(cinema).length)
-    .sort((a, b) => a.name.localeCompare(b.name, locale));
+  return byName([...cinemas.values()].filter(cinema => grantsIn(cinema).length));
 }
 
-export function useWorkplace() {
+/** The cinema that a page has just saved. */
+const saved = createStore<Cinema | undefined>(undefined);
+
+/** Makes this cinema the workplace, also of the next page. */
+export function workAt(cinema: Cinema): void {
+  store('localStorage', 'workplace', cinema);
+  saved.set(cinema);
+}
+
+export interface Workplace {
+  cinema: Cinema | undefined;
+  /** `undefined` until they are loaded. */
+  cinemas: Cinema[] | undefined;
+  choose: (cinema: Cinema) => void;
+  problem: Problem | undefined;
+  reload: () => Promise<void>;
+}
+
+export function useWorkplace(): Workplace {
   // Somebody else may have used this device before.
   const [chosen, setChosen] = useState(() => {
     const last = stored<Cinema>('localStorage', 'workplace');
     return grantsIn(last).length ? last : undefined;
   });
-  const { data: cinemas, problem, reload } = useLoad(listCinemas);
+  const { data: cinemas, problem, reload, update } = useLoad(listCinemas);
+  useEffect(
+    () =>
+      saved.subscribe(() => {
+        const changed = saved.value!;
+        setChosen(changed);
+        update(list => byName([...list.filter(({ id }) => id !== changed.id), changed]));
+      }),
+    [],
+  );
   const cinema = cinemas ? (cinemas.find(({ id }) => id === chosen?.id) ?? cinemas[0]) : chosen;
   workplace = cinema;
   // Without a network there is only the stored cinema.
   useEffect(() => store('localStorage', 'workplace', cinema), [cinema]);
-  return { cinema, cinemas: cinemas ?? [], hasNone: cinemas?.length === 0, choose: setChosen, problem, reload };
+  return { cinema, cinemas, choose: setChosen, problem, reload };
 }

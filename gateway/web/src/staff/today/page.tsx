@@ -104,4 +104,4 @@ function Slot({ show, film }: { show: Show; film: Film | undefined }) {
   );
 }
 
-mountStaff(text.pages.today, Today);
+mountStaff(text.pages.overview, Today);

@@ -1,0 +1,57 @@
+// The sections of the back office, and who may use their pages.
+
+import { staff as text } from '../../text/staff.ts';
+import { isAdmin, isManager, isOwner, isPlanner } from './workplace.ts';
+
+type Entry = [address: string, name: string, isAllowed: () => boolean];
+
+const { pages } = text;
+const everybody = () => true;
+
+/** A section has the name of the first page that the visitor may use. Its pages are tabs. */
+const SECTIONS: Entry[][] = [
+  [['/staff', pages.overview, everybody]],
+  [['/staff/door', pages.door, everybody]],
+  [['/staff/shows', pages.shows, everybody]],
+  [['/staff/films', pages.films, isManager]],
+  [['/staff/prices', pages.prices, everybody]],
+  [['/staff/halls', pages.halls, isPlanner]],
+  [
+    ['/staff/bookings', pages.bookings, everybody],
+    ['/staff/owed', pages.owed, everybody],
+  ],
+  [['/staff/gift-codes', pages.giftCodes, isPlanner]],
+  [['/staff/reports', pages.reports, isPlanner]],
+  [['/staff/import', pages.import, isManager]],
+  [
+    ['/staff/team', pages.team, isOwner],
+    ['/staff/users', pages.users, isAdmin],
+    ['/staff/policy', pages.policy, isAdmin],
+    ['/staff/keys', pages.keys, isAdmin],
+    ['/staff/audit', pages.audit, isManager],
+  ],
+  [['/staff/shop', pages.shop, isOwner]],
+  [
+    ['/staff/settings', pages.settings, isPlanner],
+    ['/staff/cinemas', pages.cinemas, isManager],
+    ['/staff/companies', pages.companies, isOwner],
+  ],
+];
+
+export interface Link {
+  address: string;
+  name: string;
+  isHere: boolean;
+}
+
+/** The visitor's sections, each with at least one page. */
+export const sections = (here: string): Link[][] =>
+  SECTIONS.map(section =>
+    section
+      .filter(([, , isAllowed]) => isAllowed())
+      .map(([address, name]) => ({
+        address,
+        name,
+        isHere: here === address || (address !== '/staff' && here.startsWith(`${address}/`)),
+      })),
+  ).filter(section => section.length);
