@@ -256,6 +256,7 @@ const TABLE: &[Route] = &[
     any("/v1/cinemas", Region),
     any("/v1/cinemas/{id}", Home),
     any("/v1/cinemas/{id}/halls", Home),
+    any("/v1/cinemas/{id}/programme", Home).optional_keys(&[("POST", "programme")]),
     any("/v1/cinemas/{id}/takings", Home).reads(Report),
     any("/v1/cinemas/{id}/reports/{*rest}", Home).reads(Report),
     any("/v1/cinemas/{id}/{*rest}", Home),

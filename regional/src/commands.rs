@@ -53,7 +53,7 @@ pub struct DryRun {
 }
 
 /// The caller of a command and the trace of the request. For staff also the address.
-#[derive(Serialize, serde::Deserialize)]
+#[derive(Clone, Serialize, serde::Deserialize)]
 pub struct CallerContext {
     pub by: Option<UserId>,
     trace: Option<String>,
@@ -66,6 +66,11 @@ impl CallerContext {
         let by = authorized.user();
         let from = origin.address.filter(|_| staff).map(|address| address.to_string());
         Self { by, trace: origin.trace, from }
+    }
+
+    pub fn origin(&self) -> RequestOrigin {
+        let address = self.from.as_ref().and_then(|address| address.parse().ok());
+        RequestOrigin { trace: self.trace.clone(), address }
     }
 
     /// Adds the context to a command. `key` is the text of the `Idempotency-Key` header; `operation` and `body` are

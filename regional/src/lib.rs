@@ -37,6 +37,7 @@ mod origin;
 pub mod payments;
 mod price_cards;
 mod problems;
+mod programme;
 pub mod projection;
 pub mod projection_queue;
 pub mod providers;

@@ -12,8 +12,8 @@ use crate::feature::Feature;
 use crate::record_kinds::Kinds;
 use crate::{
     audit, cinemas, companies, exchanges, forward, gift_codes, guests, halls, journals, means, movies,
-    notices, operators, payments, price_cards, problems, projection, rebuild, records, reports, reservations,
-    search_keys, shifts, shows, tickets,
+    notices, operators, payments, price_cards, problems, programme, projection, rebuild, records, reports,
+    reservations, search_keys, shifts, shows, tickets,
 };
 
 /// In the order in which their routes are merged.
@@ -27,6 +27,7 @@ pub const FEATURES: &[Feature] = &[
     price_cards::FEATURE,
     halls::FEATURE,
     shows::FEATURE,
+    programme::FEATURE,
     gift_codes::FEATURE,
     reservations::FEATURE,
     exchanges::FEATURE,

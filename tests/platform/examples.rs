@@ -130,6 +130,12 @@ async fn create_show(examples: &mut Examples, admin: &Client) -> String {
     let hall = text(&examples.send(admin, "create_hall", &cinema, &[]).await, "id");
     let ids = [("hall_id", hall.as_str()), ("movie_id", movie.as_str())];
     let show = text(&examples.send(admin, "create_show", "", &ids).await, "id");
+    let mut programme = examples.json("publish_programme").clone();
+    for (member, id) in ids {
+        programme["create"][0][member] = id.into();
+    }
+    admin.post_once(&format!("/v1/cinemas/{cinema}/programme"), programme).await.ok(200);
+    examples.unsent.remove("publish_programme");
     // The show keeps the layout with which it was created.
     examples.send(admin, "replace_hall_layout", &hall, &[]).await;
     for name in ["change_show", "block_seats", "unblock_seats"] {

@@ -208,6 +208,7 @@ impl utoipa::PartialSchema for ProblemDetails {
                 "limit": {"type": "integer", "description": "The limit that was reached", "minimum": 0},
                 "owner": {"type": "string", "description": "The region that owns the show"},
                 "payment_id": {"type": "string", "description": "The payment that the error is about"},
+                "publication": {"type": "object", "description": "The conflicts of a programme, and what is published of it"},
                 "reason": {"type": "string", "description": "The payment provider's reason"},
                 "region": {"type": "string", "description": "The region that the error is about"},
                 "remainder": {
