@@ -138,6 +138,7 @@ async fn create_show(examples: &mut Examples, admin: &Client) -> String {
     examples.unsent.remove("publish_programme");
     // The show keeps the layout with which it was created.
     examples.send(admin, "replace_hall_layout", &hall, &[]).await;
+    examples.send(admin, "update_hall", &hall, &[]).await;
     for name in ["change_show", "block_seats", "unblock_seats"] {
         examples.send(admin, name, &show, &[]).await;
     }
@@ -157,7 +158,11 @@ async fn keep_books(examples: &mut Examples, admin: &Client, cinema: &str) {
     {
         examples.send(admin, &format!("report_{report}"), cinema, &[]).await;
     }
-    for name in ["set_till", "list_payouts", "list_payout_lines"] {
+    let schedule = text(&examples.send(admin, "create_return_schedule", cinema, &[]).await, "id");
+    for name in ["replace_return_schedule", "send_return"] {
+        examples.send(admin, name, &format!("{cinema}/{schedule}"), &[]).await;
+    }
+    for name in ["report_occupancy", "report_bookings", "set_till", "list_payouts", "list_payout_lines"] {
         examples.send(admin, name, cinema, &[]).await;
     }
 }
@@ -240,6 +245,7 @@ async fn manage_team(examples: &mut Examples, world: &World, admin: &Client) {
     let grant = json!({"role": "owner", "company_id": company});
     let owner = crate::roles::new_member(world, admin, REGION, grant).await;
     examples.send(&owner.client, "update_company", &company, &[]).await;
+    examples.send(&owner.client, "replace_shop", &company, &[]).await;
     let mut person = world.customer(REGION).await;
     examples.send(&owner.client, "add_team_member", &company, &[("login", &person.username)]).await;
     let ids = format!("{company}/{}", person.id);

@@ -83,6 +83,7 @@ fn with_ids(path: &str, show: &Show) -> String {
         _ => UserId::new().to_string(),
     };
     let path = path.replace("{user}", &UserId::new().to_string());
+    let path = path.replace("{schedule}", &common::ReturnScheduleId::new().to_string());
     path.split('/').map(|part| if part.starts_with('{') { &id } else { part }).collect::<Vec<_>>().join("/")
 }
 

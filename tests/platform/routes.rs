@@ -258,6 +258,8 @@ async fn fill_ids(
     };
     let mut parts = path.split('/').map(|part| match part.find('{') {
         Some(0) if part == "{user}" => fixtures.user.clone(),
+        // No such schedule exists, so no mail is sent.
+        Some(0) if part == "{schedule}" => common::ReturnScheduleId::new().to_string(),
         // `{id}.svg` keeps its extension.
         Some(0) => format!("{id}{}", part.rsplit('}').next().unwrap_or_default()),
         _ => part.to_owned(),

@@ -19,6 +19,7 @@ mod orders;
 mod postgres;
 mod processes;
 mod second_factor;
+mod shops;
 mod sms;
 mod smtp;
 mod support;

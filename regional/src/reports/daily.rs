@@ -40,8 +40,19 @@ pub async fn items<T>(
     item: impl Fn(DayRow<'_>) -> Result<T, Problem>,
 ) -> Result<Vec<T>, Problem> {
     let cinemas = complete_cinemas(app, authorized, id, period).await?;
+    items_of(app, &cinemas, period, (select, more), item).await
+}
+
+/// Like [`items`], for cinemas whose movements the table has.
+pub async fn items_of<T>(
+    app: &App,
+    cinemas: &[ReportedCinema],
+    period: Period,
+    (select, more): (&str, &[&(dyn ToSql + Sync)]),
+    item: impl Fn(DayRow<'_>) -> Result<T, Problem>,
+) -> Result<Vec<T>, Problem> {
     let (days, mut items) = (period::days(period.from, period.to)?, Vec::new());
-    for cinema in &cinemas {
+    for cinema in cinemas {
         let limits = period::beginnings(&days, &cinema.zone)?;
         let (begins, ends) = (&limits[..limits.len() - 1], &limits[1..]);
         let mut parameters: Vec<&(dyn ToSql + Sync)> = vec![&cinema.id.0, &begins, &ends];

@@ -1,25 +1,29 @@
 //! Reports for managers and accountants, as JSON or CSV. Every region that replicates a cinema's journals computes them.
 //!
-//! Invariants: every figure of a period is a sum of rows of the table `movements`, which never change. Amounts of
+//! Invariants: every amount of a period is a sum of rows of the table `movements`, which never change. Amounts of
 //! different currencies are never added.
 
 pub mod age;
+mod bookings;
 pub mod catch_up;
 pub mod daily;
+mod distributor;
 mod methods;
 pub mod movements;
+mod occupancy;
 pub mod output;
 mod owed;
 mod payouts;
 pub mod period;
+mod returns;
 mod sales;
 pub mod scope;
 mod takings;
 #[cfg(test)]
 pub mod tests;
 
-use common::Problem;
 use common::authz::Permission;
+use common::{Problem, ProblemCode};
 use serde::de::DeserializeOwned;
 use tokio_postgres::Row;
 use tokio_postgres::types::ToSql;
@@ -28,8 +32,23 @@ use utoipa_axum::routes;
 
 use crate::app::{App, db_failed};
 use crate::feature::Feature;
+use crate::records;
 
-pub const FEATURE: Feature = Feature { routes, permissions: PERMISSIONS, ..Feature::NONE };
+pub const FEATURE: Feature = Feature {
+    routes,
+    permissions: PERMISSIONS,
+    problems: PROBLEMS,
+    records: &[records::kind::<returns::schedule::ScheduleRecord>()],
+    tasks: returns::task::start,
+    ..Feature::NONE
+};
+
+const PROBLEMS: &[ProblemCode] = &[ProblemCode::new(
+    "too-many-schedules",
+    &[409],
+    "The cinema has 50 schedules of the distributor's return, which is the limit.",
+    "Delete a schedule that is no longer needed.",
+)];
 
 const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/cinemas/{id}/takings", Permission::Role("report", "read")),
@@ -38,6 +57,13 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/cinemas/{id}/reports/methods", Permission::Role("report", "read")),
     ("GET", "/v1/cinemas/{id}/reports/movements", Permission::Role("report", "read")),
     ("GET", "/v1/cinemas/{id}/reports/owed-money", Permission::Role("report", "read")),
+    ("GET", "/v1/cinemas/{id}/reports/occupancy", Permission::Role("report", "read")),
+    ("GET", "/v1/cinemas/{id}/reports/bookings", Permission::Role("report", "read")),
+    ("GET", "/v1/cinemas/{id}/return-schedules", Permission::Role("report", "read")),
+    ("POST", "/v1/cinemas/{id}/return-schedules", Permission::Role("cinema", "write")),
+    ("PUT", "/v1/cinemas/{id}/return-schedules/{schedule}", Permission::Role("cinema", "write")),
+    ("DELETE", "/v1/cinemas/{id}/return-schedules/{schedule}", Permission::Role("cinema", "write")),
+    ("POST", "/v1/cinemas/{id}/return-schedules/{schedule}/send", Permission::Role("cinema", "write")),
     // A payout can contain the payments of cinemas in all regions.
     ("GET", "/v1/payouts", Permission::Role("payout", "read")),
     ("GET", "/v1/payout-lines", Permission::Role("payout", "read")),
@@ -47,7 +73,12 @@ fn routes() -> OpenApiRouter<App> {
     OpenApiRouter::new()
         .routes(routes!(takings::takings))
         .routes(routes!(sales::sales))
-        .routes(routes!(sales::distributor))
+        .routes(routes!(distributor::distributor))
+        .routes(routes!(occupancy::occupancy))
+        .routes(routes!(bookings::bookings))
+        .routes(routes!(returns::http::list, returns::http::create))
+        .routes(routes!(returns::http::replace, returns::http::delete))
+        .routes(routes!(returns::http::send))
         .routes(routes!(methods::methods))
         .routes(routes!(movements::movements))
         .routes(routes!(owed::owed_money))

@@ -5,7 +5,7 @@ use axum::response::Response;
 use common::authz::Authorized;
 use common::http::{Page, Path, Query};
 use common::problem::ProblemDetails;
-use common::{CinemaId, Money, MovieId, Problem, ShowId};
+use common::{CinemaId, Money, MovieId, Problem};
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use show::{LineKind, SalesChannel};
@@ -19,7 +19,6 @@ use super::period::Period;
 use crate::app::App;
 
 pub(super) const SALES: &str = include_str!("sales.sql");
-pub(super) const DISTRIBUTOR: &str = include_str!("distributor.sql");
 
 #[derive(Deserialize, utoipa::IntoParams)]
 #[serde(deny_unknown_fields)]
@@ -84,7 +83,7 @@ impl ReportRow for SalesTotal {
 }
 
 /// The gross, tax and net amounts of a row.
-fn amounts(day: &DayRow<'_>) -> [Money; 3] {
+pub(super) fn amounts(day: &DayRow<'_>) -> [Money; 3] {
     let (gross, tax): (i64, i64) = (day.row.get("gross"), day.row.get("tax"));
     [gross, tax, gross - tax].map(|amount| day.amount(amount))
 }
@@ -135,71 +134,4 @@ pub(super) async fn sales(
         })
         .await?;
     Ok(age.mark(respond(items, format, &period.file("sales"))?))
-}
-
-/// The tickets of one show and category.
-#[derive(Serialize, ToSchema)]
-pub(super) struct DistributorLine {
-    cinema_id: CinemaId,
-    cinema_name: String,
-    /// The day of the show, or the day of a later correction.
-    #[schema(example = "2026-12-18")]
-    business_date: String,
-    distributor: Option<String>,
-    movie_id: MovieId,
-    title: String,
-    show_id: ShowId,
-    hall_name: String,
-    #[schema(example = "2026-12-18T20:15:00+01:00")]
-    starts_at_local: String,
-    category: String,
-    /// Tickets that were sold and not returned, whether or not they were scanned.
-    admissions: i64,
-    gross: Money,
-    tax: Money,
-    net: Money,
-}
-
-impl ReportRow for DistributorLine {
-    const COLUMNS: &'static str = "cinema_name business_date distributor title hall_name starts_at_local category admissions gross tax net";
-}
-
-/// Report the distributor's return
-///
-/// Admissions and ticket revenue by film, show and category, without fees, food and drink. Tickets count for the day of
-/// their show. Those that are returned after that day are a negative row on the day of the return.
-#[utoipa::path(
-    get, path = "/v1/cinemas/{id}/reports/distributor", tag = "reports", operation_id = "report_distributor",
-    params(("id" = CinemaId, Path), Period),
-    responses((status = 200, description = "All rows", content((Page<DistributorLine> = "application/json"), (String = "text/csv"))),
-              (status = 503, description = "`report-rebuilding`", body = ProblemDetails, content_type = "application/problem+json"))
-)]
-pub(super) async fn distributor(
-    State(app): State<App>,
-    authorized: Authorized,
-    Path(id): Path<CinemaId>,
-    Query(query): Query<Period>,
-) -> Result<Response, Problem> {
-    let age = Age::of(&app, id).await?;
-    let items = daily::items(&app, &authorized, id, query, (DISTRIBUTOR, &[]), |day| {
-        let (row, [gross, tax, net]) = (day.row, amounts(&day));
-        Ok(DistributorLine {
-            cinema_id: day.cinema.id,
-            cinema_name: day.cinema.name.clone(),
-            business_date: day.business_date,
-            distributor: row.get("distributor"),
-            movie_id: MovieId(row.get("movie_id")),
-            title: row.get("title"),
-            show_id: ShowId(row.get("show_id")),
-            hall_name: row.get("hall_name"),
-            starts_at_local: row.get("starts_at_local"),
-            category: row.get("code"),
-            admissions: row.get("admissions"),
-            gross,
-            tax,
-            net,
-        })
-    })
-    .await?;
-    Ok(age.mark(respond(items, query.format, &query.file("distributor"))?))
 }

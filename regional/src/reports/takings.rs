@@ -15,7 +15,7 @@ use super::output::{Format, ReportRow, respond};
 use super::period::Period;
 use crate::app::App;
 
-pub(super) const TAKINGS: &str = include_str!("takings.sql");
+pub(super) const TAKINGS: &str = concat!(include_str!("taken.sql"), include_str!("takings.sql"));
 
 #[derive(Debug, Serialize, ToSchema)]
 struct Takings {
@@ -26,10 +26,10 @@ struct Takings {
 /// What one show took on one business day. Money counts for the day on which it was paid or went back, and a day lasts
 /// from six to six o'clock at the cinema.
 #[derive(Debug, Serialize, ToSchema)]
-struct ShowTakings {
+pub(super) struct ShowTakings {
     #[schema(example = "2026-12-18")]
-    business_date: String,
-    show_id: ShowId,
+    pub business_date: String,
+    pub show_id: ShowId,
     movie_id: MovieId,
     title: String,
     hall_name: String,
@@ -74,7 +74,7 @@ pub(super) async fn takings(
 }
 
 impl ShowTakings {
-    fn of(day: DayRow<'_>) -> Self {
+    pub fn of(day: DayRow<'_>) -> Self {
         let row = day.row;
         let [cash, card, paid, total] =
             ["cash", "card", "paid", "total"].map(|column| row.get::<_, i64>(column));

@@ -16,14 +16,17 @@ const LOCATED: [&str; 8] =
 /// What a grant for one company or cinema gets from each other route that needs a token.
 const DECISIONS: &[(&str, &str)] = &[
     ("POST /v1/cinemas", "the handler requires the right in the whole company"),
+    ("PUT /v1/cinemas/{id}/return-schedules/{schedule}", "only the schedules of that cinema"),
+    ("DELETE /v1/cinemas/{id}/return-schedules/{schedule}", "only the schedules of that cinema"),
+    ("POST /v1/cinemas/{id}/return-schedules/{schedule}/send", "only the schedules of that cinema"),
     ("POST /v1/shows", "the handler requires the right in the hall's cinema"),
     ("GET /v1/reservations", "filtered by `Reach`"),
     ("POST /v1/reservations/search", "filtered by `Reach`"),
     ("GET /v1/payments", "filtered by `Reach`"),
     ("GET /v1/owed-money", "filtered by `Reach`"),
     ("POST /v1/gift-codes/lookup", "the same as every customer who knows the code"),
-    ("PUT /v1/movies/{id}/poster", "nothing: all companies of a region share it"),
-    ("DELETE /v1/movies/{id}/poster", "nothing: all companies of a region share it"),
+    ("PUT /v1/movies/{id}/poster", "the handler requires that the film is the company's own"),
+    ("DELETE /v1/movies/{id}/poster", "the handler requires that the film is the company's own"),
 ];
 
 /// The rights that no such grant gives.
@@ -47,6 +50,7 @@ fn every_route_has_a_decision_about_scoped_grants() {
             Permission::Public => continue,
             Permission::SignedIn => ("", Vec::new()),
             Permission::EitherRole(resource, actions) => (resource, actions.to_vec()),
+            Permission::EitherRoleInBody([_, resource], action) => (resource, vec![action]),
             Permission::Role(resource, action)
             | Permission::OwnerOr(resource, action)
             | Permission::RoleInBody(resource, action) => (resource, vec![action]),

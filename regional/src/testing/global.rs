@@ -13,7 +13,7 @@ use common::proto::feed::{
     Update,
 };
 use common::proto::notices::notices_server::NoticesServer;
-use common::proto::notices::{ConfirmationRequest, Notice};
+use common::proto::notices::{ConfirmationRequest, Notice, ReturnRequest};
 use tokio::sync::Notify;
 use tokio_stream::wrappers::{ReceiverStream, TcpListenerStream};
 use tokio_util::sync::CancellationToken;
@@ -42,6 +42,8 @@ pub(super) struct FeedState {
     pub customers: Mutex<Vec<Customer>>,
     pub notices: Mutex<Vec<Notice>>,
     pub confirmations: Mutex<Vec<ConfirmationRequest>>,
+    pub returns: Mutex<Vec<ReturnRequest>>,
+    pub loses_return_reply: Mutex<bool>,
 }
 
 /// The audit lines received, and how the audit log responds.

@@ -5,7 +5,8 @@ use common::personal::Month;
 use common::proto::feed::{MonthKey, MonthKeys};
 use common::proto::notices::notices_server::Notices;
 use common::proto::notices::{
-    ConfirmationReply, ConfirmationRequest, Notice, Refusal, TellReply, TellRequest,
+    ConfirmationReply, ConfirmationRequest, Notice, Refusal, ReturnReply, ReturnRequest, TellReply,
+    TellRequest,
 };
 
 use super::TestRegion;
@@ -43,9 +44,30 @@ impl Notices for FeedService {
         self.0.confirmations.lock().unwrap().push(request);
         Ok(tonic::Response::new(ConfirmationReply { refusal: refusal.into(), retry_after_secs: 60 }))
     }
+
+    async fn send_return(
+        &self,
+        request: tonic::Request<ReturnRequest>,
+    ) -> Result<tonic::Response<ReturnReply>, tonic::Status> {
+        self.0.returns.lock().unwrap().push(request.into_inner());
+        if std::mem::take(&mut *self.0.loses_return_reply.lock().unwrap()) {
+            return Err(tonic::Status::unavailable("the reply is lost"));
+        }
+        Ok(tonic::Response::new(ReturnReply::default()))
+    }
 }
 
 impl FakeGlobal {
+    /// The distributors' returns received, in order.
+    pub fn returns(&self) -> Vec<ReturnRequest> {
+        self.inner.returns.lock().unwrap().clone()
+    }
+
+    /// Stores the next return but fails its response.
+    pub fn lose_next_return_reply(&self) {
+        *self.inner.loses_return_reply.lock().unwrap() = true;
+    }
+
     /// The requests before confirmations, in order.
     pub fn confirmations(&self) -> Vec<ConfirmationRequest> {
         self.inner.confirmations.lock().unwrap().clone()

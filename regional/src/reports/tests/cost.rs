@@ -3,10 +3,11 @@
 use serde_json::Value;
 use tokio_postgres::types::ToSql;
 
+use crate::reports::distributor::DISTRIBUTOR;
 use crate::reports::methods::METHODS;
 use crate::reports::movements::PART;
 use crate::reports::period;
-use crate::reports::sales::{DISTRIBUTOR, SALES};
+use crate::reports::sales::SALES;
 use crate::reports::takings::TAKINGS;
 use crate::reports::tests::routes::Books;
 
@@ -36,7 +37,7 @@ async fn work(books: &Books) -> Vec<f64> {
     let (begins, ends) = (&limits[..2], &limits[1..]);
     let all: [&(dyn ToSql + Sync); 7] = [&books.cinema.0, &begins, &ends, &true, &true, &true, &false];
     let mut work = Vec::new();
-    for (select, parameters) in [(TAKINGS, 3), (METHODS, 3), (SALES, 7), (DISTRIBUTOR, 3)] {
+    for (select, parameters) in [(TAKINGS, 3), (METHODS, 3), (SALES, 7), (DISTRIBUTOR, 4)] {
         let explain = format!("EXPLAIN (ANALYZE, FORMAT JSON) {select}");
         let plan: Value = client.query_one(&explain, &all[..parameters]).await.unwrap().get(0);
         work.push(handled(&plan[0]["Plan"]));

@@ -1,6 +1,6 @@
 //! The reports for accountants, in one region with a real Postgres.
 
-use common::{CinemaId, Money, clock};
+use common::{CinemaId, Money, ShowId, clock};
 use engine::testing::wait_until;
 use jiff::ToSpan;
 use jiff::civil::Date;
@@ -22,11 +22,14 @@ pub struct Books {
 
 impl Books {
     pub async fn open(terms: Value) -> Self {
+        Self::of(BoxOffice::open_changed(|facts| facts.terms = serde_json::from_value(terms).unwrap()).await)
+            .await
+    }
+
+    pub async fn of(office: BoxOffice) -> Self {
         // It is noon in this zone, so no business day ends during a test.
         let now = clock::now();
         let zone = format!("Etc/GMT{:+}", now.as_second() / 3600 % 24 - 12);
-        let office =
-            BoxOffice::open_changed(|facts| facts.terms = serde_json::from_value(terms).unwrap()).await;
         let (app, stop) = (&office.region.app, CancellationToken::new());
         office.region.project(&stop);
         let cinema = app.engine.leaders.get(office.show).await.unwrap().read(|show| show.plan.facts.cinema);
@@ -40,7 +43,11 @@ impl Books {
     }
 
     pub async fn projected(&self) {
-        let (app, show) = (&self.office.region.app, self.office.show);
+        self.show_projected(self.office.show).await;
+    }
+
+    pub async fn show_projected(&self, show: ShowId) {
+        let app = &self.office.region.app;
         let seq = i64::try_from(app.engine.leaders.get(show).await.unwrap().read(|show| show.seq)).unwrap();
         wait_until("the read models", || async move {
             let select = "SELECT FROM projected WHERE show_id = $1 AND seq >= $2";

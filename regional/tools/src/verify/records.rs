@@ -110,12 +110,18 @@ fn is_same(row: &Value, record: &Value) -> bool {
 type Kind = (&'static str, &'static str, fn(CinemaId, &Row) -> (String, Value));
 
 const OF_CINEMAS: &[Kind] = &[
-    ("cinema", "SELECT * FROM cinemas LEFT JOIN cinema_companies ON cinema_id = id WHERE id = $1", cinema),
-    ("hall", "SELECT * FROM halls WHERE cinema_id = $1", |_, row| {
+    (
+        "cinema",
+        "SELECT * FROM cinemas LEFT JOIN cinema_companies c ON c.cinema_id = id
+                              LEFT JOIN cinema_profiles p ON p.cinema_id = id WHERE id = $1",
+        cinema,
+    ),
+    ("hall", "SELECT * FROM halls LEFT JOIN hall_settings ON hall_id = id WHERE cinema_id = $1", |_, row| {
         let id = HallId(row.get("id"));
         (
             id.to_string(),
-            json!({"id": id, "name": text(row, "name"), "version": row.get::<_, i32>("version")}),
+            json!({"id": id, "name": text(row, "name"), "version": row.get::<_, i32>("version"),
+                   "settings": row.get::<_, Option<Value>>("settings")}),
         )
     }),
     (
@@ -133,6 +139,9 @@ const OF_CINEMAS: &[Kind] = &[
     ("till", "SELECT cash FROM tills WHERE cinema_id = $1", |id, row| {
         (id.to_string(), json!({"cash": text(row, "cash")}))
     }),
+    ("return_schedule", "SELECT id, schedule FROM return_schedules WHERE cinema_id = $1", |_, row| {
+        (common::ReturnScheduleId(row.get("id")).to_string(), row.get("schedule"))
+    }),
     ("shift", "SELECT * FROM shifts WHERE cinema_id = $1", shift),
 ];
 
@@ -146,7 +155,7 @@ fn cinema(id: CinemaId, row: &Row) -> (String, Value) {
         "name": text(row, "name"), "address": text(row, "address"), "latitude": degrees("latitude"),
         "longitude": degrees("longitude"), "time_zone": text(row, "time_zone"), "currency": text(row, "currency"),
         "company_id": row.get::<_, Option<uuid::Uuid>>("company_id").map(CompanyId),
-        "version": row.get::<_, i64>("version"),
+        "version": row.get::<_, i64>("version"), "profile": row.get::<_, Option<Value>>("profile"),
     });
     (id.to_string(), value)
 }
