@@ -24,6 +24,7 @@ const BUDGETS = {
   reservation: 30,
   reservations: 30,
   receipts: 30,
+  legal: 30,
   account: 30,
   'sign-in': 30,
   'mail-link': 30,
@@ -39,6 +40,8 @@ const BUDGETS = {
   'staff-hall': 80,
   'staff-bookings': 80,
   'staff-reports': 80,
+  'staff-owed': 80,
+  'staff-shop': 80,
 };
 
 for (const [page, budget] of Object.entries(BUDGETS)) {

@@ -6,6 +6,7 @@ import { Poster } from '../../ui/poster/index.tsx';
 import { ProblemPage } from '../../ui/problem.tsx';
 import { filmFacts } from '../browse/film-facts.tsx';
 import { Programme } from '../browse/programme.tsx';
+import { useShop } from '../shop/use-shop.ts';
 
 async function load() {
   const id = idInAddress();
@@ -20,6 +21,7 @@ async function load() {
 
 function CinemaPage() {
   const { data, problem, reload } = useLoad(load);
+  useShop(data?.cinema.id, data?.cinema.company_id);
   if (problem && !data) return <ProblemPage problem={problem} retry={reload} />;
   if (!data) return <div class="loading" />;
   const { cinema, shows, films } = data;

@@ -16,6 +16,7 @@ import { ProblemPage } from '../../ui/problem.tsx';
 import { SignedIn } from '../../ui/signed-in.tsx';
 import { clockTime, longDate, setPageCurrency } from '../../ui/time.ts';
 import { FirstPassword } from '../account/first-password.tsx';
+import { useShop } from '../shop/use-shop.ts';
 import { ExchangeNote } from './exchange.tsx';
 import { Held } from './held.tsx';
 import { LostLinks } from './lost-links.tsx';
@@ -69,6 +70,7 @@ function ReservationPage() {
   const { data, problem, reload } = useLoad(load);
   const saved = useSaved(() => savedTickets(id), !!data);
   const [codes, setCodes] = useState<Codes>({});
+  useShop(data?.reservation.show.cinema_id);
 
   // Reload after the device slept, which stops timers, or after another tab has paid.
   useEffect(() => {

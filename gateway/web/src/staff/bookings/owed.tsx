@@ -70,8 +70,12 @@ export function OwedActions({ payment, onDone }: Omit<Props, 'onClose'>) {
   );
 }
 
+interface PayOutProps extends Omit<Props, 'payment'> {
+  payment: Pick<Payment, 'id' | 'method' | 'owed'>;
+}
+
 /** Records that the customer gets all that is owed. Only money that did not come as cash can go another way. */
-function PayOut({ payment: { id, method, owed }, onDone, onClose }: Props) {
+export function PayOut({ payment: { id, method, owed }, onDone, onClose }: PayOutProps) {
   const [inCash, setInCash] = useState(true);
   const { busy, problem, run } = useSubmit(async () => {
     const body = { amount: owed.amount, reason: inCash ? 'cash' : 'transfer', ...(inCash && { in_cash: true }) };

@@ -4,6 +4,8 @@ import type { ShowTakings } from '../../api/types.ts';
 import { addDays } from '../frame/days.ts';
 
 const AMOUNTS = ['cash', 'card', 'online', 'refunded', 'total'] as const;
+export const FIGURES = ['tickets', ...AMOUNTS] as const;
+export type FigureName = (typeof FIGURES)[number];
 
 export interface Sum extends Record<(typeof AMOUNTS)[number], number> {
   key: string;
