@@ -44,6 +44,11 @@ impl<T> Translations<T> {
         self.0.get(&tag.split('-').next().unwrap_or_default().to_ascii_lowercase())
     }
 
+    /// The language of texts that this value has returned.
+    pub fn tag_of(&self, texts: &T) -> &str {
+        self.0.iter().find(|(_, own)| std::ptr::eq(*own, texts)).map_or("en", |(tag, _)| tag)
+    }
+
     pub fn english(&self) -> &T {
         &self.0["en"]
     }

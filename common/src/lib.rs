@@ -28,6 +28,7 @@ pub mod rendezvous;
 pub mod seal;
 pub mod search_terms;
 mod secret;
+pub mod show_facts;
 pub mod tasks;
 pub mod telemetry;
 pub mod timeouts;

@@ -52,6 +52,7 @@ pub struct Texts {
     pub password_changed: Mail,
     pub address_changed: Mail,
     pub second_factor_changed: Mail,
+    pub test_mail: Mail,
     pub guest_links: LinksMail,
     pub phone_code: Message,
     pub order_confirmed: Notice,
@@ -193,6 +194,11 @@ pub fn fill(template: &str, values: &[(&str, &str)]) -> String {
 /// The texts in the first of these languages that has a translation, else in English.
 pub fn texts<'a>(tags: impl IntoIterator<Item = Option<&'a str>>) -> &'static Texts {
     tags.into_iter().flatten().find_map(|tag| TRANSLATIONS.find(tag)).unwrap_or(TRANSLATIONS.english())
+}
+
+/// The language of these texts, such as `de`.
+pub fn tag_of(texts: &Texts) -> &'static str {
+    TRANSLATIONS.tag_of(texts)
 }
 
 pub fn is_translated(tag: &str) -> bool {

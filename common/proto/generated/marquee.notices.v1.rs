@@ -125,6 +125,25 @@ pub struct Details {
     /// for a customer without an account
     #[prost(message, repeated, tag = "11")]
     pub tickets: ::prost::alloc::vec::Vec<Ticket>,
+    /// in notices that name valid tickets, if the show has any
+    #[prost(message, optional, tag = "15")]
+    pub facts: ::core::option::Option<ShowFacts>,
+}
+/// Empty fields: the show has none.
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct ShowFacts {
+    /// its label
+    #[prost(string, tag = "1")]
+    pub age_rating: ::prost::alloc::string::String,
+    #[prost(string, repeated, tag = "2")]
+    pub attributes: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    /// a language tag
+    #[prost(string, tag = "3")]
+    pub audio_language: ::prost::alloc::string::String,
+    #[prost(string, tag = "4")]
+    pub subtitle_language: ::prost::alloc::string::String,
+    #[prost(string, tag = "5")]
+    pub note: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Refund {

@@ -37,6 +37,8 @@ pub enum Permission {
     /// A role in at least one region, company or cinema. The handler reads the place from the body and must call
     /// [`Authorized::require_at`], or return only what [`Authorized::may_at`] allows.
     RoleInBody(&'static str, &'static str),
+    /// As `RoleInBody`, with either of two resources. The handler must decide by [`Authorized::may_at`].
+    EitherRoleInBody([&'static str; 2], &'static str),
 }
 
 /// One service's routes with their permissions.
@@ -170,6 +172,12 @@ impl Authorized {
         self.actor.as_ref().ok_or_else(no_token)
     }
 
+    /// For a `Public` route that shows more to staff: this request with the caller of a valid token in `headers`.
+    pub fn signed_in(&self, headers: &http::HeaderMap) -> Option<Self> {
+        let actor = self.authority.authenticate(bearer(headers)?).ok()?;
+        actor.claims.reservation_id.is_none().then(|| Self { actor: Some(actor), ..self.clone() })
+    }
+
     /// The caller's account, if the caller is authenticated.
     pub fn user(&self) -> Option<UserId> {
         self.actor.as_ref().map(Actor::user).or(self.operator)
@@ -261,6 +269,22 @@ impl Authorized {
     /// Whether a role allows this in at least one region, company or cinema.
     pub fn may_somewhere(&self, resource: &str, action: &str) -> bool {
         self.actor.as_ref().is_some_and(|actor| self.authority.may_somewhere(actor, resource, action))
+    }
+
+    /// Whether a role allows this for the company, for one of its cinemas, or throughout one of `regions`.
+    pub fn may_within(
+        &self,
+        company: CompanyId,
+        regions: &[RegionName],
+        resource: &str,
+        action: &str,
+    ) -> bool {
+        regions.iter().any(|region| {
+            self.grants().iter().any(|grant| {
+                let place = Place { cinema: grant.cinema_id, ..Place::of_company(Some(region), company) };
+                self.may_at(&place, resource, action)
+            })
+        })
     }
 
     pub fn grants(&self) -> &[RoleGrant] {
@@ -381,6 +405,14 @@ async fn check(
     }
     let params = path_params(request).await?;
     let place = permissions.place_of(authority, permission, &actor.claims.roles, &params).await?;
+    let may_somewhere = |resource: &str, action: &str| {
+        // A rule for this region alone also counts for a role that is granted in all.
+        let gives_here = |policy: Arc<Policy>| {
+            let (mut grants, region) = (actor.claims.roles.iter(), place.region.as_ref());
+            grants.any(|grant| scope::gives_in(&policy, grant, region, resource, action))
+        };
+        authority.may_somewhere(&actor, resource, action) || authority.policy().is_some_and(gives_here)
+    };
     let by_role = match permission {
         Permission::Public | Permission::SignedIn => false,
         Permission::Role(resource, action) | Permission::OwnerOr(resource, action) => {
@@ -389,19 +421,16 @@ async fn check(
         Permission::EitherRole(resource, actions) => {
             actions.iter().any(|action| authority.may_at(&actor, &place, resource, action))
         }
-        Permission::RoleInBody(resource, action) => {
-            // A rule for this region alone also counts for a role that is granted in all.
-            let gives_here = |policy: Arc<Policy>| {
-                let (mut grants, region) = (actor.claims.roles.iter(), place.region.as_ref());
-                grants.any(|grant| scope::gives_in(&policy, grant, region, resource, action))
-            };
-            authority.may_somewhere(&actor, resource, action) || authority.policy().is_some_and(gives_here)
+        Permission::RoleInBody(resource, action) => may_somewhere(resource, action),
+        Permission::EitherRoleInBody(resources, action) => {
+            resources.iter().any(|resource| may_somewhere(resource, action))
         }
     };
     match permission {
         Permission::Role(resource, action)
         | Permission::EitherRole(resource, [action, _])
         | Permission::RoleInBody(resource, action)
+        | Permission::EitherRoleInBody([resource, _], action)
             if !by_role =>
         {
             refused("role", resource, action);

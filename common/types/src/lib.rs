@@ -3,6 +3,7 @@
 //! Invariant: no I/O and no server library, so that the rules of selling compile without them. `common` re-exports
 //! everything for the services.
 
+mod age_rating;
 pub mod clock;
 pub mod ids;
 pub mod money;
@@ -13,6 +14,7 @@ pub mod region;
 pub mod text;
 pub mod version;
 
+pub use age_rating::AgeRating;
 pub use ids::*;
 pub use money::{Amount, Currency, Money};
 pub use problem::{FieldError, Problem};

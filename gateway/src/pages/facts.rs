@@ -3,7 +3,9 @@
 
 use std::fmt::Write;
 
+use common::catalogue::AgeRating;
 use common::money::Money;
+use common::proto::notices::ShowFacts;
 use jiff::civil::DateTime;
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -70,6 +72,31 @@ struct Show {
     #[serde(default)]
     terms: Terms,
     availability: Availability,
+    visibility: Option<String>,
+    age_rating: Option<AgeRating>,
+    #[serde(default)]
+    attributes: Vec<String>,
+    audio_language: Option<String>,
+    subtitle_language: Option<String>,
+    note: Option<String>,
+}
+
+impl Show {
+    fn is_public(&self) -> bool {
+        self.visibility.as_ref().is_none_or(|visibility| visibility == "public")
+    }
+
+    /// Age rating, attributes and languages. Empty if it has none.
+    fn version(&self) -> String {
+        let facts = ShowFacts {
+            age_rating: self.age_rating.as_ref().map(|rating| rating.label.clone()).unwrap_or_default(),
+            attributes: self.attributes.clone(),
+            audio_language: self.audio_language.clone().unwrap_or_default(),
+            subtitle_language: self.subtitle_language.clone().unwrap_or_default(),
+            note: String::new(),
+        };
+        facts.line("en")
+    }
 }
 
 #[derive(Default, Deserialize)]
@@ -144,6 +171,10 @@ pub fn insertions(address: &str, answers: &Answers) -> Insertions {
         "/" => Some(programme(answers)),
         "/films/{id}" => film(answers),
         "/cinemas/{id}" => cinema(answers),
+        // A private show gets no link preview, and stays out of search engines that come across its link.
+        "/shows/{id}" if answers.get(0).is_some_and(|show: Show| !show.is_public()) => {
+            return Insertions { data, ..Insertions::hidden_from_search() };
+        }
         "/shows/{id}" => show(answers),
         // Pages of staff and operators.
         _ => return Insertions { data, ..Insertions::hidden_from_search() },
@@ -242,6 +273,11 @@ fn show(answers: &Answers) -> Option<Facts> {
     let place =
         format!("{}, {}", link("cinemas", &show.cinema_id, &show.cinema_name), escape(&show.hall_name));
     let _ = write!(content, "<p>{}<br>{place}</p>", time_element(&show.starts_at_local));
+    for text in
+        [Some(show.version()), show.note.clone()].into_iter().flatten().filter(|text| !text.is_empty())
+    {
+        paragraph(&mut content, &text);
+    }
     let offered = show.prices.iter().filter(|price| show.terms.is_sold_online(&price.category));
     let prices = offered.map(|price| show.terms.with_fees(price.amount));
     let (lowest, highest) =
@@ -340,6 +376,10 @@ fn show_line(show: &Show, with_title: bool, with_cinema: bool) -> String {
             line.push_str(", ");
             line.push_str(&escape(text));
         }
+    }
+    let version = show.version();
+    if !version.is_empty() {
+        let _ = write!(line, ", {}", escape(&version));
     }
     if show.status == "canceled" {
         line.push_str(" (canceled)");
@@ -452,6 +492,17 @@ mod tests {
         );
         let canceled = insertions("/shows/{id}", &Answers::of(&[("/v1/shows/shw_1", show_json("canceled"))]));
         assert!(canceled.content.contains("canceled") && canceled.head.contains("EventCancelled"));
+    }
+
+    #[test]
+    fn a_show_states_its_version_unless_it_is_private() {
+        let mut json = show_json("scheduled");
+        (json["attributes"], json["note"]) = (json!(["imax", "<b>"]), json!("With a talk"));
+        let page = insertions("/shows/{id}", &Answers::of(&[("/v1/shows/shw_1", json.clone())]));
+        assert!(page.content.contains("<p>IMAX, &lt;b&gt;</p><p>With a talk</p>"), "{}", page.content);
+        json["visibility"] = json!("private");
+        let page = insertions("/shows/{id}", &Answers::of(&[("/v1/shows/shw_1", json)]));
+        assert_eq!(Insertions { data: String::new(), ..page }, Insertions::hidden_from_search());
     }
 
     #[test]

@@ -4,21 +4,34 @@ use common::proto::notices::{Details, Refund};
 
 use super::texts::{MAX_MAIL_LINE_CHARS, MAX_MAIL_SEATS, local_time, seats, truncate};
 use super::{Kind, ValidNotice};
-use crate::language::{Texts, fill};
+use crate::language::{Texts, fill, tag_of};
 
 /// The most lines of food and drink, and of refunds.
 const MAX_LINES: usize = 50;
+/// Enough for all attributes of a show, and for its note.
+const MAX_FACTS_CHARS: usize = 700;
 
 /// Each paragraph ends with an empty line.
 pub(super) fn paragraphs(texts: &Texts, valid: &ValidNotice<'_>) -> String {
     let paragraphs = match &valid.notice.details {
         Some(details) => {
-            vec![food(texts, valid.kind, details), money(texts, valid, details), tickets(texts, details)]
+            vec![
+                show(texts, details),
+                food(texts, valid.kind, details),
+                money(texts, valid, details),
+                tickets(texts, details),
+            ]
         }
         None if valid.kind == Kind::ShowCanceled => vec![vec![texts.details.all_goes_back.clone()]],
         None => Vec::new(),
     };
     paragraphs.iter().filter(|lines| !lines.is_empty()).map(|lines| lines.join("\n") + "\n\n").collect()
+}
+
+/// The age rating, version and attributes, and the cinema's note.
+fn show(texts: &Texts, details: &Details) -> Vec<String> {
+    let lines = details.facts.iter().flat_map(|facts| [facts.line(tag_of(texts)), facts.note.clone()]);
+    lines.filter(|line| !line.is_empty()).map(|line| truncate(&line, MAX_FACTS_CHARS)).collect()
 }
 
 fn food(texts: &Texts, kind: Kind, details: &Details) -> Vec<String> {

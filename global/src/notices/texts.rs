@@ -279,6 +279,18 @@ mod tests {
     }
 
     #[test]
+    fn a_confirmation_states_the_facts_of_the_show() {
+        let (attributes, note) = (vec!["relaxed".into()], "With a talk".into());
+        let facts = Some(common::proto::notices::ShowFacts { attributes, note, ..Default::default() });
+        let text = mail_with(
+            language::texts([Some("de")]),
+            Kind::OrderConfirmed,
+            Details { facts, ..Details::default() },
+        );
+        assert!(text.contains("\n\nReizarme Vorstellung\nWith a talk\n\n"), "{text}");
+    }
+
+    #[test]
     fn a_refund_does_not_call_its_food_canceled() {
         let details = Details { items: vec!["Cola".into()], ..Details::default() };
         let text = mail_with(english(), Kind::OrderRefunded, details);

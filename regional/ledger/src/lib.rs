@@ -56,6 +56,7 @@ pub enum Fault {
 pub struct Ledger {
     seats_of_hall: u32,
     canceled: bool,
+    is_draft: bool,
     orders: orders::Orders,
     holders: BTreeMap<u32, Holder>,
     bookings: BTreeMap<ReservationId, Booking>,
@@ -147,10 +148,20 @@ impl Ledger {
             Event::Created(facts) => {
                 let seats: usize = facts.rows.iter().map(|row| row.seats.len()).sum();
                 self.seats_of_hall = u32::try_from(seats).unwrap_or(u32::MAX);
+                self.is_draft = facts.details.visibility == show::Visibility::Draft;
             }
+            Event::DetailsChanged(change) => {
+                self.is_draft = change.details.visibility == show::Visibility::Draft;
+                if self.is_draft {
+                    self.nothing_sold("becomes a draft");
+                }
+            }
+            Event::FilmChanged(change) if change.now.movie == change.was.movie => {}
+            Event::FilmChanged(_) => self.nothing_sold("gets another film"),
             Event::ShowCanceled { .. } => self.canceled = true,
 
             Event::Reserved { reservation, seats, .. } => self.reserved(*reservation, seats),
+            Event::TicketsImported { reservation, tickets } => self.imported(*reservation, tickets),
             Event::SeatsChanged { reservation, seats, .. } => self.seats_changed(*reservation, seats),
             Event::SeatsMoved { reservation, moves, .. } => self.seats_moved(*reservation, moves),
             Event::ConfirmationRequested { reservation, .. } => self.live(*reservation, "is confirmed"),

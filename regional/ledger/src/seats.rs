@@ -50,10 +50,39 @@ impl Ledger {
         if self.canceled {
             self.wrong(Fault::SeatTwice, format!("{id} reserves seats of a canceled show"));
         }
+        if self.is_draft {
+            self.wrong(Fault::Fold, format!("{id} reserves seats of a draft"));
+        }
         if self.bookings.insert(id, Booking::new()).is_some() {
             self.wrong(Fault::ReservedTwice, format!("{id} is reserved twice"));
         }
         self.take(id, prices(lines));
+    }
+
+    pub(crate) fn nothing_sold(&mut self, change: &str) {
+        if self.bookings.values().any(|booking| booking.had_tickets || !booking.is_over()) {
+            self.wrong(Fault::Fold, format!("a show with sales {change}"));
+        }
+    }
+
+    /// The booking is paid, but has no money and so no receipt. `had_tickets` stays false for that reason.
+    pub(crate) fn imported(&mut self, id: ReservationId, tickets: &[show::imports::ImportedTicket]) {
+        self.live(id, "is imported");
+        let (price, booking) = (self.total(id), self.booking(id));
+        let is_new = booking.status == ReservationStatus::Reserved && booking.payments.is_empty();
+        let seats = booking.seats.len();
+        if !is_new || price != 0 {
+            return self.wrong(Fault::Payment, format!("{id} is imported, but is an order of this platform"));
+        }
+        self.booking(id).status = ReservationStatus::Paid;
+        if tickets.len() != seats {
+            self.wrong(Fault::Ticket, format!("{id}: {} tickets for {seats} seats", tickets.len()));
+        }
+        for ticket in tickets {
+            if self.tickets.insert(ticket.id, false).is_some() {
+                self.wrong(Fault::Ticket, format!("{} is sold twice", ticket.id));
+            }
+        }
     }
 
     pub(crate) fn seats_changed(&mut self, id: ReservationId, lines: &[SeatLine]) {

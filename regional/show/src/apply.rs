@@ -58,17 +58,20 @@ impl Show {
     /// Folds the group with this index within entry `seq`.
     pub fn apply_group(&mut self, seq: u64, index: usize, group: &CommandRecord) -> Result<(), String> {
         let entry = u32::try_from(seq).map_err(|_| "a journal has too many entries")?;
-        let mut sold = Vec::new();
+        let (mut sold, mut touches_show) = (Vec::new(), false);
         for event in &group.events {
             self.record_intervention(event, group);
             self.event(event, group).map_err(|why| format!("entry {seq}: {why}"))?;
             let facts = event.facts();
+            touches_show |= facts.touches_show;
             self.record_refund_of_exchange(&facts, group.by);
             let changed = self.record_change(&facts, group.at.into());
             if let Some(slot) = changed {
                 self.update_redemptions(slot, event, group.at);
             }
-            sold.extend(changed.filter(|slot| self.reservations[*slot].has_tickets()));
+            // The other system has issued the receipts of imported tickets.
+            let has_receipts = |order: &crate::Reservation| order.has_tickets() && !order.is_imported();
+            sold.extend(changed.filter(|slot| has_receipts(&self.reservations[*slot])));
         }
         // After all events, so that one command results in one receipt for each reservation.
         for slot in sold {
@@ -76,6 +79,7 @@ impl Show {
             self.book_receipt(entry, slot);
         }
         self.book_movements(entry, group);
+        self.revision += u32::from(touches_show && group.by.is_some());
         let index = u32::try_from(index).map_err(|_| "an entry has too many groups")?;
         if let Some(key) = group.key {
             self.keys.remember(UsedKey::new(key, entry, index, group.at));
@@ -101,6 +105,7 @@ impl Show {
             movements: Movements::default(),
             status: ShowStatus::Scheduled,
             returns_kept: false,
+            revision: 0,
             seq: 0,
             last_at: at,
             led_at: at.into(),
@@ -114,6 +119,7 @@ impl Show {
             blocks: BTreeMap::new(),
             more_categories: Vec::new(),
             tickets: Index::default(),
+            imported: BTreeMap::new(),
             buyers: Buyers::default(),
             exchanges: Exchanges::default(),
             seat_holds: SeatHolds::default(),
@@ -133,6 +139,8 @@ impl Show {
             Event::Rescheduled { starts_at, .. } => self.rescheduled(*starts_at),
             Event::OnSaleChanged { on_sale_at, .. } => self.on_sale_changed(*on_sale_at),
             Event::FactsCorrected(correction) => self.facts_corrected(correction),
+            Event::DetailsChanged(change) => self.details_changed(change),
+            Event::FilmChanged(change) => self.film_changed(&change.now),
             Event::SeatLimitChanged { limit, .. } => self.seat_limit_changed(*limit),
             Event::ShowCanceled { returns_kept, .. } => self.show_canceled(*returns_kept),
 
@@ -145,6 +153,9 @@ impl Show {
             }
             Event::SeatsChanged { reservation, seats, waived, .. } => {
                 self.seats_changed(*reservation, seats, waived, group)?
+            }
+            Event::TicketsImported { reservation, tickets } => {
+                self.tickets_imported(*reservation, tickets)?
             }
             Event::Lapsed { reservation } => self.lapsed(*reservation, at)?,
             Event::Extended { reservation, expires_at } => self.extended(*reservation, *expires_at)?,

@@ -15,8 +15,8 @@ use crate::exchange::{Share, TradeIn};
 use crate::snapshot::packed;
 use crate::vouchers::VoucherEvent;
 use crate::{
-    Cancellation, Contact, Created, Credit, FactsCorrection, GivenBack, Method, OrderedItem, Origin,
-    PriceLine, Rule, ScanPurpose, SeatLine, SeatMove, Terms,
+    Cancellation, Contact, Created, Credit, DetailsChange, FactsCorrection, FilmChange, GivenBack, Method,
+    OrderedItem, Origin, PriceLine, Rule, ScanPurpose, SeatLine, SeatMove, Terms,
 };
 
 /// The format that this program writes. Readers reject higher ones.
@@ -106,6 +106,12 @@ written_and_read! {
             /// whose events every release folds.
             #[serde(default, skip_serializing_if = "std::ops::Not::not")]
             may_be_sale: bool,
+        },
+        /// Another system sold the seats that the same record has reserved. The reservation is paid, without a payment,
+        /// and has these tickets, in the order of its seats.
+        TicketsImported {
+            reservation: ReservationId,
+            tickets: Vec<crate::imports::ImportedTicket>,
         },
         /// The reservation has other seats; its deadline is unchanged.
         SeatsChanged {
@@ -226,6 +232,9 @@ written_and_read! {
         },
         /// The data of the cinema or the film was corrected.
         FactsCorrected(Box<FactsCorrection>),
+        DetailsChanged(Box<DetailsChange>),
+        /// Another film, or another length for this show.
+        FilmChanged(Box<FilmChange>),
         /// The price list of later reservations. Existing reservations keep their prices.
         PricesChanged {
             prices: Vec<PriceLine>,

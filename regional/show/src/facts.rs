@@ -7,7 +7,7 @@ use types::{PaymentId, RefundId, ReservationId, TicketId};
 
 use crate::book::BookEvent;
 use crate::exchange::ExchangeCommand;
-use crate::versions::{COMPANY_CARDS, MONEY, ORDERS, RECORDS, version_if};
+use crate::versions::{COMPANY_CARDS, MONEY, ORDERS, PROGRAMME, RECORDS, version_if};
 use crate::vouchers::{VoucherCommand, VoucherEvent};
 use crate::{Command, Event, GivenBack, Handout, ScanPurpose};
 
@@ -72,7 +72,9 @@ impl Event {
             // The change of the cinema or of the film has its own audit line.
             Self::FactsCorrected(correction) => {
                 Facts { causes_notices: correction.now.time_zone.is_some(), ..Facts::SHOW }
+                    .since(correction.now.version())
             }
+            Self::DetailsChanged(_) | Self::FilmChanged(_) => Facts::SHOW.audited().since(PROGRAMME),
 
             Self::Blocked { .. } | Self::Unblocked { .. } => Facts::NONE.audited(),
             Self::SeatsMoved { reservation, .. } => Facts::of_reservation(*reservation).audited().notifies(),
@@ -88,6 +90,9 @@ impl Event {
             Self::Lapsed { reservation }
             | Self::Extended { reservation, .. }
             | Self::Retaken { reservation } => Facts::of_reservation(*reservation),
+            Self::TicketsImported { reservation, .. } => {
+                Facts::of_reservation(*reservation).audited().since(crate::versions::IMPORTS)
+            }
             Self::ItemsChanged { reservation, .. } => Facts::of_reservation(*reservation).since(ORDERS),
             Self::ItemsCanceled { reservation, .. } => {
                 Facts::of_reservation(*reservation).audited().notifies().since(MONEY)
@@ -191,6 +196,7 @@ impl Event {
                 BookEvent::Issued(_) | BookEvent::CodeAdded { .. } | BookEvent::Blocked { .. } => {
                     Facts::NONE.audited().since(ORDERS)
                 }
+                BookEvent::Imported(_) => Facts::NONE.audited().since(crate::versions::IMPORTS),
                 BookEvent::SaleReversed { .. } => Facts::NONE.audited().since(MONEY),
                 BookEvent::Opened { .. }
                 | BookEvent::Taken { .. }
@@ -338,6 +344,7 @@ impl Command {
             },
 
             Self::Book(_) | Self::Store(_) => plain,
+            Self::ImportCards(_) | Self::ImportTickets { .. } => plain,
             Self::Voucher(command) => match command {
                 VoucherCommand::Request { .. } => replaces_payment,
                 VoucherCommand::Apply(_) | VoucherCommand::Drop(_) | VoucherCommand::Return(_) => plain,

@@ -21,6 +21,7 @@ mod event;
 pub mod exchange;
 mod facts;
 mod gift_codes;
+pub mod imports;
 mod journal_state;
 mod keys;
 mod life_cycle;
@@ -50,7 +51,12 @@ pub use event::{CommandRecord, Event, FORMAT, Key, decode, encode};
 pub use facts::{CashFlow, CommandFacts, EventFacts, Touch};
 pub use gift_codes::{Claim, book, vouchers};
 pub use journal_state::JournalState;
-pub use life_cycle::{ChangeShow, CorrectableFacts, Created, FactsCorrection, RefundTier, Rules};
+pub use life_cycle::{
+    ChangeShow, CorrectableFacts, Created, DetailsChange, DetailsPatch, FactsCorrection, FilmChange,
+    KNOWN_ATTRIBUTES, MAX_ADVERTISING_MIN, MAX_ATTRIBUTES, MAX_CLEANING_MIN, MAX_INTERVAL_MIN, RefundTier,
+    Rules, SaleEnds, ShowDetails, ShowFilm, USUAL_CLEANING_MIN, Visibility, attribute, checked_attributes,
+    language_tag,
+};
 pub use orders::{
     Before, Cancel, CancelItems, Cancellation, ChangeSeats, Contact, ContactDigest, ForGuest, Line, Origin,
     Purpose, Reservation, ReservationStatus, Reserve, Right, Rule, SeatLine, Waiver, acts_as_staff,

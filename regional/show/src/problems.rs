@@ -124,6 +124,12 @@ pub const CODES: &[ProblemCode] = &[
         "Read the seat map again and choose free seats.",
     ),
     ProblemCode::new(
+        "show-changed",
+        &[409],
+        "Somebody has changed the show since the caller read it; `revision` is its present one.",
+        "Read the show again, and repeat the change if it is still wanted.",
+    ),
+    ProblemCode::new(
         "single-seat-gap",
         &[409],
         "The selection would leave single free seats between taken ones; `seats` names them.",

@@ -48,6 +48,10 @@ pub enum Refusal {
         seats: Vec<String>,
     },
     NotOnSale(&'static str),
+    /// Somebody else has changed the show since the caller read it.
+    ShowChanged {
+        revision: u32,
+    },
     UnknownReservation,
     UnknownPayment,
     UnknownTicket,
@@ -171,6 +175,9 @@ impl From<Refusal> for Problem {
             .with("until", until)
             .with("seats", seats),
             Refusal::NotOnSale(why) => Self::conflict("not-on-sale", why),
+            Refusal::ShowChanged { revision } => {
+                Self::conflict("show-changed", "somebody else has changed this show").with("revision", revision)
+            }
             Refusal::UnknownReservation => Self::not_found("reservation"),
             Refusal::UnknownPayment => Self::not_found("payment"),
             Refusal::UnknownTicket => Self::unprocessable("not-a-ticket", "this is not a ticket of this platform")

@@ -39,6 +39,8 @@ pub struct Show {
     pub starts_at: Timestamp,
     pub(crate) time_changes: Vec<TimeChange>,
     pub on_sale_at: Option<Timestamp>,
+    /// How often people have changed the show itself. Sales and automatic corrections do not count.
+    pub revision: u32,
     /// The number of the last entry folded.
     pub seq: u64,
     /// The time of the last entry. Later entries never have an earlier time.
@@ -62,6 +64,8 @@ pub struct Show {
     pub(crate) more_categories: Vec<Box<str>>,
     /// The reservation of each ticket, and the ticket's index in it.
     pub(crate) tickets: Index<(Slot, u32)>,
+    /// The tickets that have a barcode of another system.
+    pub(crate) imported: BTreeMap<[u8; 10], crate::imports::tickets::Source>,
     pub(crate) buyers: Buyers,
     pub(crate) exchanges: Exchanges,
     pub(crate) seat_holds: SeatHolds,
@@ -86,9 +90,9 @@ impl Show {
 }
 
 packed!(struct Show {
-    plan, terms, series, movements, status, returns_kept, starts_at, time_changes, on_sale_at, seq, last_at,
+    plan, terms, series, movements, status, returns_kept, starts_at, time_changes, on_sale_at, revision, seq, last_at,
     led_at, seats, reservations, payments, refunds, strays, redemptions, applied_redemptions, book, blocks,
-    more_categories, exchanges, seat_holds, admissions, interventions, keys, deadlines,
+    more_categories, imported, exchanges, seat_holds, admissions, interventions, keys, deadlines,
 } without { tickets, buyers, nonces });
 packed!(
     enum ShowStatus {

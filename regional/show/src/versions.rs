@@ -12,6 +12,10 @@ pub const MONEY: u32 = 3;
 pub const COMPANY_CARDS: u32 = 3;
 /// The version that introduced journals of records.
 pub const RECORDS: u32 = 3;
+/// The version that introduced gift cards and tickets of other systems.
+pub const IMPORTS: u32 = 3;
+/// The version that introduced the details of a show, its age rating, and changes of its film.
+pub const PROGRAMME: u32 = 3;
 
 /// `version` if a field that it introduced is used, and otherwise the first version.
 pub(crate) fn version_if(is_used: bool, version: u32) -> u32 {

@@ -267,6 +267,8 @@ pub const EXPECTED: &[&str] = &[
     "event: Unblocked",
     "event: OnSaleChanged",
     "event: FactsCorrected",
+    "event: DetailsChanged",
+    "event: FilmChanged",
     "event: PricesChanged",
     "event: SeatLimitChanged",
     "event: SeatsMoved",

@@ -211,7 +211,19 @@ impl World {
     /// A correction by staff: of the show, or of a paid reservation.
     fn correction(&mut self, show: u8, known: &KnownState) -> Option<Command> {
         let n = i32::try_from(self.chance.below(3)).unwrap_or(0);
-        Some(match self.chance.below(5) {
+        Some(match self.chance.below(6) {
+            5 => {
+                let details = show::DetailsPatch {
+                    advertising_min: u16::try_from(5 * n).ok(),
+                    ..show::DetailsPatch::default()
+                };
+                let own_runtime_min = Some(80 + n);
+                Command::ChangeShow(ChangeShow {
+                    details: Box::new(details),
+                    own_runtime_min,
+                    ..ChangeShow::default()
+                })
+            }
             0 => Command::CorrectFacts(CorrectableFacts {
                 runtime_min: Some(90 + n),
                 ..CorrectableFacts::default()

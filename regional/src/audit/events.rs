@@ -52,6 +52,11 @@ fn audit_fields(show: &Show, group: &CommandRecord, event: &Event) -> Option<Aud
                 let after = json!({ "cinema_id": show.plan.facts.cinema, "currency": issue.currency, "worth": issue.worth });
                 ("gift_code.issue", issue.id.to_string(), None, Some(after))
             }
+            BookEvent::Imported(card) => {
+                let balance = common::Money::new(card.balance, card.currency);
+                let after = json!({ "cinema_id": show.plan.facts.cinema, "balance": balance });
+                ("gift_code.import", card.id.to_string(), None, Some(after))
+            }
             BookEvent::CodeAdded { id, .. } => ("gift_code.repeat_issue", id.to_string(), None, None),
             BookEvent::SaleReversed { id, amount, paid_with } => (
                 "gift_code.reverse",
@@ -77,12 +82,24 @@ fn audit_fields(show: &Show, group: &CommandRecord, event: &Event) -> Option<Aud
         Event::TermsChanged { terms, was } => {
             ("show.terms", id, Some(json!({ "terms": was })), Some(json!({ "terms": terms })))
         }
+        Event::TicketsImported { reservation, tickets } => {
+            ("reservation.import", reservation.to_string(), None, Some(json!({ "tickets": tickets.len() })))
+        }
         Event::ItemsHandedOut { reservation } => (
             "reservation.hand_out",
             reservation.to_string(),
             None,
             Some(json!({ "handed_out_at": group.at })),
         ),
+        Event::DetailsChanged(change) => {
+            let before = json!({ "format": change.was_format, "details": change.was });
+            let after = json!({ "format": change.format, "details": change.details });
+            ("show.details", id, Some(before), Some(after))
+        }
+        Event::FilmChanged(change) => {
+            let value = |film: &show::ShowFilm| json!({ "movie_id": film.movie, "title": plain(&film.title), "runtime_min": film.runtime_min });
+            ("show.film", id, Some(value(&change.was)), Some(value(&change.now)))
+        }
         Event::SeatLimitChanged { limit, was } => {
             let value = |limit: &Option<u32>| json!({ "max_seats_per_customer": limit });
             ("show.seat_limit", id, Some(value(was)), Some(value(limit)))
@@ -218,6 +235,9 @@ fn created(facts: &Created) -> Value {
     });
     if let (Value::Object(line), Value::Object(rules)) = (&mut line, json!(facts.rules)) {
         line.extend(rules);
+    }
+    if facts.details != show::ShowDetails::default() {
+        line["details"] = json!(facts.details);
     }
     line
 }

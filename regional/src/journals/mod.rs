@@ -143,11 +143,11 @@ pub fn without_registry(app: &App) {
 
 #[cfg(any(test, feature = "testing"))]
 #[derive(Default)]
-struct WithoutRegistry(std::sync::OnceLock<()>);
+pub(crate) struct WithoutRegistry(std::sync::OnceLock<()>);
 
 #[cfg(any(test, feature = "testing"))]
 impl WithoutRegistry {
-    fn note(app: &App, journal: ShowId) {
+    pub(crate) fn note(app: &App, journal: ShowId) {
         if app.state::<Self>().0.get().is_some() && app.view.show(journal).is_none() {
             engine::testing::owned_by(&app.engine, journal, app.region().as_str(), 1);
         }

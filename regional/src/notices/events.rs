@@ -20,6 +20,7 @@ use super::then::OrderThen;
 use super::{Notice, ORDER_CANCELED, ORDER_REFUNDED, REFUND_OWED, Recipient};
 use crate::audit::event_id;
 use crate::projection_queue::PositionedRecord;
+use crate::reservations::view::ShowBrief;
 use crate::shows::view::local_text;
 
 const PURPOSE: &str = "marquee notice of a show's event";
@@ -236,6 +237,8 @@ impl<'a> Reader<'a> {
     fn with_tickets(&self, order: Order<'a>, kind: &'static str, id: Uuid) -> Option<Notice> {
         let then = self.then(order);
         let mut notice = self.notice(&then, kind, id, self.names(then.valid_seats()))?;
+        notice.details.facts =
+            Some(ShowBrief::of(self.show).facts()).filter(|facts| *facts != Default::default());
         if order.customer.is_none() {
             let line = |ticket: WithId<'_, Ticket>| TicketLine {
                 id: ticket.id.to_string(),
@@ -248,7 +251,7 @@ impl<'a> Reader<'a> {
         Some(notice)
     }
 
-    /// `None` without seats, or if the reservation has neither an account nor a contact.
+    /// `None` without seats, if another system sold them, or if the reservation has neither an account nor a contact.
     fn notice(
         &self,
         then: &OrderThen<'a>,
@@ -257,7 +260,7 @@ impl<'a> Reader<'a> {
         seats: Vec<String>,
     ) -> Option<Notice> {
         let (show, facts, order) = (self.show, &self.show.plan.facts, then.order);
-        if seats.is_empty() {
+        if seats.is_empty() || order.is_imported() {
             return None;
         }
         let recipient = match (order.customer, &order.contact) {

@@ -49,7 +49,7 @@ pub(super) async fn read(
 /// reservations keep their total.
 ///
 /// These fields keep their value if the request omits them: `tax_changes`, `refund_tiers`, `cash_rounding`, the
-/// `channels` of a category, and `ticket_taxes` and `taxes` while their sum stays. Remove `refund_tiers` and
+/// `attributes` of a rule with the same name, the `channels` of a category, and `ticket_taxes` and `taxes` while their sum stays. Remove `refund_tiers` and
 /// `cash_rounding` with `null`, and the others with `[]`.
 ///
 /// Send `If-Match` with the `ETag` of your copy to reject the change if somebody else has changed the card since.

@@ -36,6 +36,9 @@ pub struct PriceCard {
 impl PriceCard {
     /// The lowest platform version at which every process applies this card in the same way.
     pub fn platform_version(&self) -> u32 {
+        if self.rules.iter().any(|rule| !rule.attributes.is_empty()) {
+            return show::versions::PROGRAMME;
+        }
         if self.tax_changes.is_empty() { self.terms.version() } else { show::versions::MONEY }
     }
 }
@@ -103,6 +106,7 @@ impl NewPriceCard {
                 fault("name".into(), format!("must be 1 to {MAX_NAME_CHARS} characters in one line"));
             }
             rule.name = text::clean(&rule.name);
+            rule.attributes = show::checked_attributes("attributes", &rule.attributes, &mut fault);
             check_conditions(rule, &mut fault);
             check_amounts(&rule.prices, currency, &mut fault);
         }

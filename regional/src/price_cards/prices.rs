@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 
 const MAX_PRICES: usize = 100;
 
-#[derive(Debug, Deserialize, Serialize, ToSchema)]
+#[derive(Clone, Debug, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewPrice {
     pub seat_type: SeatType,

@@ -13,6 +13,7 @@ pub(super) fn keep_unstated(body: &mut Value, stored: &PriceCard) {
     let stored = json!(stored);
     add_sums(body);
     keep(body, &stored, "tax_changes");
+    keep_attributes(body, &stored);
     let has_same_currency = body.get("currency") == stored.get("currency");
     let (Some(terms), old) = (body.get_mut("terms"), &stored["terms"]) else { return };
     if has_same_currency {
@@ -23,6 +24,16 @@ pub(super) fn keep_unstated(body: &mut Value, stored: &PriceCard) {
     for_same_codes(terms, old, "categories", |new, old| keep(new, old, "channels"));
     for list in ["fees", "items"] {
         for_same_codes(terms, old, list, |new, old| keep_taxes(new, old, "tax_ppm", "taxes"));
+    }
+}
+
+/// Without its attributes, a rule would price all shows. Rules are paired by their names, in order.
+fn keep_attributes(body: &mut Value, stored: &Value) {
+    let mut unpaired: Vec<&Value> = stored["rules"].as_array().into_iter().flatten().collect();
+    for rule in body.get_mut("rules").and_then(Value::as_array_mut).into_iter().flatten() {
+        if let Some(at) = unpaired.iter().position(|old| old.get("name") == rule.get("name")) {
+            keep(rule, unpaired.remove(at), "attributes");
+        }
     }
 }
 

@@ -38,7 +38,8 @@ SELECT b.show_id, b.upto, b.free, b.held, b.sold, b.blocked, b.attend_at, b.upto
 const SHOW: &str = "
 INSERT INTO shows (id, cinema_id, hall_id, movie_id, starts_at, ends_at, on_sale_at, status, home, currency, view)
 VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)
-ON CONFLICT (id) DO UPDATE SET starts_at = excluded.starts_at, ends_at = excluded.ends_at,
+ON CONFLICT (id) DO UPDATE SET hall_id = excluded.hall_id, movie_id = excluded.movie_id,
+    starts_at = excluded.starts_at, ends_at = excluded.ends_at,
     on_sale_at = excluded.on_sale_at, status = excluded.status, view = excluded.view";
 
 impl Rows {

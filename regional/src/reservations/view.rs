@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use common::catalogue::AgeRating;
+use common::proto::notices::ShowFacts;
 use common::{CinemaId, Currency, Money, PaymentId, ReservationId, ShowId, TicketId, UserId, clock};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -78,6 +80,9 @@ pub struct ReservationView {
     /// The reservation for which tickets of this one were exchanged last.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub exchanged_to: Option<ReservationId>,
+    /// Present if another system sold the tickets. They have no price, payment or receipt here, and cause no mail.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub imported: Option<bool>,
     pub payments: Vec<PaymentId>,
     pub tickets: Vec<TicketBrief>,
     /// The rules that staff overrode for this reservation.
@@ -115,6 +120,11 @@ pub struct TicketBrief {
     pub status: TicketStatus,
     /// Whether the visitor left and may enter again.
     pub outside: bool,
+    /// The code of the system that sold it, as it is compared: in upper case, and without spaces, hyphens and the leading
+    /// zeros of a number. Several tickets can share one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "4006381333931")]
+    pub barcode: Option<String>,
 }
 
 /// The facts of the show that lists need.
@@ -126,9 +136,40 @@ pub struct ShowBrief {
     pub hall_name: String,
     pub starts_at: Timestamp,
     pub starts_at_local: String,
+    /// Of the cinema, as in ISO 3166-1.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "DE")]
+    pub country: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub age_rating: Option<AgeRating>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(example = json!(["imax", "3d"]))]
+    pub attributes: Vec<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "en")]
+    pub audio_language: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "de")]
+    pub subtitle_language: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub note: Option<String>,
+    /// `true` if the places have no names. Absent otherwise.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub free_seating: bool,
 }
 
 impl ShowBrief {
+    /// What printed tickets and mails say about the show besides its film, time and place.
+    pub fn facts(&self) -> ShowFacts {
+        ShowFacts {
+            age_rating: self.age_rating.as_ref().map(|rating| rating.label.clone()).unwrap_or_default(),
+            attributes: self.attributes.clone(),
+            audio_language: self.audio_language.clone().unwrap_or_default(),
+            subtitle_language: self.subtitle_language.clone().unwrap_or_default(),
+            note: self.note.clone().unwrap_or_default(),
+        }
+    }
+
     pub fn of(show: &Show) -> Self {
         let facts = &show.plan.facts;
         Self {
@@ -138,6 +179,13 @@ impl ShowBrief {
             hall_name: facts.hall_name.clone(),
             starts_at: show.starts_at,
             starts_at_local: local_text(show.starts_at, &facts.time_zone),
+            country: facts.country.clone(),
+            age_rating: facts.age_rating.clone(),
+            attributes: facts.attributes(),
+            audio_language: facts.details.audio_language.clone(),
+            subtitle_language: facts.details.subtitle_language.clone(),
+            note: facts.details.note.clone(),
+            free_seating: facts.rules.free_seating,
         }
     }
 }
@@ -175,6 +223,7 @@ impl ReservationView {
             sealed_details: reservation.details.clone(),
             exchanged_from: show.trade_in(&reservation).map(|old| old.reservation),
             exchanged_to: show.successor(&reservation),
+            imported: reservation.is_imported().then_some(true),
             payments: show.payments_of(&reservation).map(|payment| payment.id).collect(),
             tickets: reservation
                 .tickets()
@@ -183,6 +232,7 @@ impl ReservationView {
                     seat: plan.place(t.seat).name.to_owned(),
                     status: t.status,
                     outside: t.is_outside(),
+                    barcode: show.barcode_of(&t).map(|barcode| barcode.as_str().to_owned()),
                 })
                 .collect(),
             waivers: reservation.waivers.to_vec(),
@@ -268,6 +318,9 @@ pub struct StoredDetails {
     from: Option<ReservationId>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     to: Option<ReservationId>,
+    /// Present if another system sold the tickets: their barcodes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    i: Option<Vec<(TicketId, String)>>,
 }
 
 impl StoredDetails {
@@ -290,6 +343,10 @@ impl StoredDetails {
             h: reservation.order.as_ref().and_then(|order| order.handed_out_at),
             due: Some(show.due_minor(&reservation)).filter(|due| {
                 reservation.status == ReservationStatus::Reserved && *due != reservation.total_minor()
+            }),
+            i: reservation.is_imported().then(|| {
+                let barcodes = reservation.tickets().filter_map(|t| Some((t.id, show.barcode_of(&t)?)));
+                barcodes.map(|(id, barcode)| (id, barcode.as_str().to_owned())).collect()
             }),
             o: reservation.tickets().filter(|t| t.is_outside()).map(|t| t.id).collect(),
         }
@@ -360,6 +417,7 @@ impl From<Stored> for ReservationView {
             sealed_details: stored.details,
             exchanged_from: stored.rest.from,
             exchanged_to: stored.rest.to,
+            imported: stored.rest.i.is_some().then_some(true),
             payments: stored.rest.p,
             tickets: stored
                 .rest
@@ -370,6 +428,7 @@ impl From<Stored> for ReservationView {
                     seat,
                     status,
                     outside: stored.rest.o.contains(&id),
+                    barcode: stored.rest.i.iter().flatten().find(|of| of.0 == id).map(|of| of.1.clone()),
                 })
                 .collect(),
             waivers: stored.rest.w,

@@ -41,6 +41,22 @@ pub async fn require_for(app: &App, authorized: &Authorized, cinema: CinemaId) -
     authorized.require_at(&Place { region: home_of(app, cinema), company, cinema: Some(cinema) })
 }
 
+/// Whether a role allows this in the cinema.
+pub async fn may_for(
+    app: &App,
+    authorized: &Authorized,
+    cinema: CinemaId,
+    resource: &str,
+    action: &str,
+) -> Result<bool, Problem> {
+    let company = if authorized.companies().is_empty() { None } else { company_of(app, cinema).await? };
+    Ok(authorized.may_at(
+        &Place { region: home_of(app, cinema), company, cinema: Some(cinema) },
+        resource,
+        action,
+    ))
+}
+
 /// The cinemas in which a caller has a right.
 #[derive(Debug, Default)]
 pub struct Reach {

@@ -20,6 +20,7 @@ const DECISIONS: &[(&str, &str)] = &[
     ("DELETE /v1/cinemas/{id}/return-schedules/{schedule}", "only the schedules of that cinema"),
     ("POST /v1/cinemas/{id}/return-schedules/{schedule}/send", "only the schedules of that cinema"),
     ("POST /v1/shows", "the handler requires the right in the hall's cinema"),
+    ("GET /v1/cinemas/{id}/shows", "the handler adds drafts and private shows by the rights in that cinema"),
     ("GET /v1/reservations", "filtered by `Reach`"),
     ("POST /v1/reservations/search", "filtered by `Reach`"),
     ("GET /v1/payments", "filtered by `Reach`"),

@@ -44,7 +44,7 @@ async fn is_complete(app: &App, incarnation: i64) -> anyhow::Result<bool> {
 }
 
 /// 503 while bookings may be missing.
-pub(super) async fn require_complete(app: &App) -> Result<(), Problem> {
+pub async fn require_complete(app: &App) -> Result<(), Problem> {
     if is_complete(app, incarnation(app)).await.map_err(db_failed)? {
         return Ok(());
     }

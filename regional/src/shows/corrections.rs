@@ -1,6 +1,6 @@
-//! Keeps coming shows up to date with their cinema and their film. A show copies the cinema's name and time zone and the
-//! film's title and length when it is created, so that any region can sell it. When one of them is corrected, the region
-//! that owns the show sends the show a command with the present data.
+//! Keeps coming shows up to date with their cinema, their hall and their film. A show copies their names, the cinema's time
+//! zone and country, and the film's length and age rating when it is created, so that any region can sell it. When one of
+//! them is corrected, the region that owns the show sends the show a command with the present data.
 //!
 //! A film that became longer may no longer fit between two shows. The hall's booking grows as far as it can, and
 //! [`conflicts`] lists the shows that overlap, for staff to reschedule.
@@ -13,19 +13,21 @@ use axum::extract::State;
 use common::http::{Json, Path};
 use common::problem::ProblemDetails;
 use common::tasks::Task;
-use common::{CinemaId, HallId, Problem, ShowId};
+use common::{CinemaId, HallId, MovieId, Problem, ShowId};
 use engine::leaders::LeaderError;
 use futures::StreamExt;
 use jiff::Timestamp;
 use serde::Serialize;
+use serde_json::{Value, json};
+use show::versions::PROGRAMME;
 use show::{Command, CommandRequest, CorrectableFacts};
 use tokio_postgres::Row;
 use utoipa::ToSchema;
 use uuid::Uuid;
 
 use super::updater::Updater;
-use super::view::TURNAROUND;
 use crate::app::{App, db_failed};
+use crate::movies::store::{self as movies, StoredFilm};
 use crate::price_cards::read_from_home;
 use crate::{cinemas, records};
 
@@ -35,15 +37,32 @@ const PERIOD: Duration = Duration::from_secs(15);
 const MOST: i64 = 2_000;
 const AT_ONCE: usize = 8;
 
-/// Coming shows whose data differs from that of their film or their cinema: those of the region `$2`, and those in `$3`.
+/// The films of the coming shows of the region `$1` and of those in `$2`. A cinema without a country has an empty one.
+const COMING_FILMS: &str = "
+SELECT s.movie_id, array_agg(DISTINCT coalesce(p.profile->>'country', '')) AS countries
+  FROM shows s LEFT JOIN cinema_profiles p ON p.cinema_id = s.cinema_id
+ WHERE s.starts_at > now() AND s.status = 'scheduled' AND (s.home = $1 OR s.id = ANY ($2))
+ GROUP BY s.movie_id";
+
+/// Coming shows whose data differs from that of their cinema, their hall or their film in `$4`: those of the region `$2`, and
+/// those in `$3`. `$5`: whether the platform's version lets a show store hall name, country and age rating anew.
 const OUTDATED: &str = "
-SELECT s.id, s.cinema_id, c.name AS cinema_name, c.time_zone, m.title, m.runtime_min
+SELECT s.id, s.cinema_id, s.movie_id, s.hall_id, c.name AS cinema_name, c.time_zone, m.title, m.runtime_min,
+       CASE WHEN $5 THEN h.name END AS hall_name,
+       $5 AND c.id IS NOT NULL AS knows_country, p.profile->>'country' AS country,
+       $5 AND m.id IS NOT NULL AS knows_rating, m.age_rating
   FROM shows s
   LEFT JOIN cinemas c ON c.id = s.cinema_id
-  LEFT JOIN movies m ON m.id = s.movie_id AND NOT m.deleted
+  LEFT JOIN cinema_profiles p ON p.cinema_id = s.cinema_id
+  LEFT JOIN halls h ON h.id = s.hall_id
+  LEFT JOIN jsonb_to_recordset($4) AS m (id uuid, country text, title text, runtime_min int, age_rating jsonb)
+         ON m.id = s.movie_id AND m.country = coalesce(p.profile->>'country', '')
  WHERE s.starts_at > now() AND s.status = 'scheduled' AND (s.home = $2 OR s.id = ANY ($3))
-   AND (c.name <> s.view->>'cinema_name' OR c.time_zone <> s.view->>'time_zone'
-        OR m.title <> s.view->>'title' OR m.runtime_min <> (s.view->>'runtime_min')::int)
+   AND (c.name <> s.view->>'cinema_name' OR c.time_zone <> s.view->>'time_zone' OR m.title <> s.view->>'title'
+        OR m.runtime_min <> (s.view->>'runtime_min')::int AND s.view->'has_own_runtime' IS NULL
+        OR $5 AND (h.name <> s.view->>'hall_name'
+                   OR c.id IS NOT NULL AND p.profile->>'country' IS DISTINCT FROM s.view->>'country'
+                   OR m.id IS NOT NULL AND m.age_rating IS DISTINCT FROM s.view->'age_rating'))
  ORDER BY s.starts_at LIMIT $1";
 
 /// Coming shows of other regions' cinemas, as far as they are in `$1`.
@@ -51,16 +70,19 @@ const OF_OTHER_REGIONS: &str = "
 SELECT id, cinema_id, view->>'cinema_name' AS cinema_name, view->>'time_zone' AS time_zone FROM shows
  WHERE id = ANY($1) AND starts_at > now() AND status = 'scheduled' ORDER BY starts_at LIMIT $2";
 
-/// Extends or shortens bookings to the present length of the film, but never into the next booking of the hall.
+/// Extends or shortens bookings to the present length of the film, but never into the next booking of the hall. A show with
+/// two bookings is being changed.
 const FIT_BOOKINGS: &str = "
 UPDATE hall_bookings b SET during = tstzrange(f.starts_at, f.until)
   FROM (SELECT b.show_id, b.during, s.starts_at,
-               least(s.ends_at + make_interval(secs => $1),
+               least(show_hall_free_at(s.ends_at, s.view),
                      (SELECT min(lower(next.during)) FROM hall_bookings next
                        WHERE next.hall_id = b.hall_id AND next.show_id <> b.show_id
                          AND lower(next.during) >= upper(b.during))) AS until
           FROM hall_bookings b JOIN shows s ON s.id = b.show_id
-         WHERE s.starts_at > now() AND s.status = 'scheduled' AND lower(b.during) = s.starts_at) f
+         WHERE s.starts_at > now() AND s.status = 'scheduled' AND lower(b.during) = s.starts_at
+           AND b.hall_id = s.hall_id
+           AND NOT EXISTS (SELECT FROM hall_bookings o WHERE o.show_id = b.show_id AND o.during <> b.during)) f
  WHERE b.show_id = f.show_id AND b.during = f.during AND upper(b.during) <> f.until";
 
 pub struct Corrector {
@@ -97,8 +119,10 @@ impl Corrector {
         futures::stream::iter(outdated)
             .for_each_concurrent(AT_ONCE, |(show, facts)| self.correct(show, facts))
             .await;
+        // An old read model would shorten the booking of a show that has just become longer.
+        self.app.projection_queue.caught_up().await;
         let client = self.app.pool.get().await?;
-        client.execute(FIT_BOOKINGS, &[&TURNAROUND.as_secs_f64()]).await?;
+        client.execute(FIT_BOOKINGS, &[]).await?;
         drop(client);
         self.cards.pass(&self.app).await
     }
@@ -121,9 +145,28 @@ impl Corrector {
 
     async fn differing(&self) -> anyhow::Result<Vec<Row>> {
         let (home, foreign) = (self.app.region().as_str(), taken_over(&self.app));
-        let mut rows = self.app.pool.get().await?.query(OUTDATED, &[&MOST, &home, &foreign]).await?;
+        let (films, has_details) = (self.films(&foreign).await?, self.app.view.version() >= PROGRAMME);
+        let client = self.app.pool.get().await?;
+        let mut rows = client.query(OUTDATED, &[&MOST, &home, &foreign, &films, &has_details]).await?;
         rows.retain(|row| self.app.engine.owns(ShowId(row.get("id"))));
         Ok(rows)
+    }
+
+    /// The films of coming shows, as they are shown in each country.
+    async fn films(&self, foreign: &[Uuid]) -> anyhow::Result<Value> {
+        let (client, mut films) = (self.app.pool.get().await?, Vec::new());
+        for row in client.query(COMING_FILMS, &[&self.app.region().as_str(), &foreign]).await? {
+            let StoredFilm::Yes(movie) = movies::get(&client, MovieId(row.try_get("movie_id")?)).await?
+            else {
+                continue;
+            };
+            for country in row.try_get::<_, Vec<&str>>("countries")? {
+                let local = movie.local(Some(country).filter(|country| !country.is_empty()), None);
+                films.push(json!({"id": movie.id.0, "country": country, "title": local.title,
+                    "runtime_min": movie.runtime_min, "age_rating": local.age_rating}));
+            }
+        }
+        Ok(Value::Array(films))
     }
 
     async fn correct(&self, show: ShowId, facts: CorrectableFacts) {
@@ -182,15 +225,21 @@ pub(super) fn taken_over(app: &App) -> Vec<Uuid> {
 }
 
 fn facts(row: &Row) -> Result<CorrectableFacts, tokio_postgres::Error> {
+    let rating =
+        row.try_get::<_, Option<tokio_postgres::types::Json<_>>>("age_rating")?.map(|rating| rating.0);
     Ok(CorrectableFacts {
         cinema_name: row.try_get("cinema_name")?,
         time_zone: row.try_get("time_zone")?,
         title: row.try_get("title")?,
         runtime_min: row.try_get("runtime_min")?,
+        hall_name: row.try_get("hall_name")?,
+        country: row.try_get::<_, bool>("knows_country")?.then_some(row.try_get("country")?),
+        age_rating: row.try_get::<_, bool>("knows_rating")?.then_some(rating),
+        read_from: Some((MovieId(row.try_get("movie_id")?), HallId(row.try_get("hall_id")?))),
     })
 }
 
-/// Shows that overlap in a hall of the cinema, including the 20 minutes after each film.
+/// Shows that overlap in a hall of the cinema, including the cleaning after each film.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct HallConflicts {
     conflicts: Vec<HallConflict>,
@@ -224,10 +273,10 @@ SELECT a.hall_id, a.view->>'hall_name' AS hall_name,
        a.starts_at AS first_starts_at, a.ends_at AS first_ends_at,
        b.id AS second, b.view->>'title' AS second_title, b.view->>'starts_at_local' AS second_local,
        b.starts_at AS second_starts_at, b.ends_at AS second_ends_at,
-       ceil(extract(epoch FROM a.ends_at + make_interval(secs => $2) - b.starts_at) / 60)::bigint AS overlap_min
+       ceil(extract(epoch FROM show_hall_free_at(a.ends_at, a.view) - b.starts_at) / 60)::bigint AS overlap_min
   FROM shows a JOIN shows b ON b.cinema_id = a.cinema_id AND b.hall_id = a.hall_id
  WHERE a.cinema_id = $1 AND a.status = 'scheduled' AND b.status = 'scheduled' AND b.ends_at > now()
-   AND (a.starts_at, a.id) < (b.starts_at, b.id) AND b.starts_at < a.ends_at + make_interval(secs => $2)
+   AND (a.starts_at, a.id) < (b.starts_at, b.id) AND b.starts_at < show_hall_free_at(a.ends_at, a.view)
    AND a.starts_at > now() - interval '2 days'
  ORDER BY b.starts_at, b.id, a.id LIMIT 200";
 
@@ -251,7 +300,7 @@ pub async fn conflicts(
     cinemas::find(&app, id).await?;
     app.projection_queue.caught_up().await;
     let db = app.db().await?;
-    let rows = db.query(CONFLICTS, &[&id.0, &TURNAROUND.as_secs_f64()]).await.map_err(db_failed)?;
+    let rows = db.query(CONFLICTS, &[&id.0]).await.map_err(db_failed)?;
     let conflicts = rows.iter().map(conflict).collect::<Result<_, _>>().map_err(db_failed)?;
     Ok(Json(HallConflicts { conflicts }))
 }

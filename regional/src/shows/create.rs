@@ -2,27 +2,25 @@
 
 use std::collections::BTreeSet;
 
-use common::catalogue::Movie;
-use common::{FieldError, HallId, MovieId, Problem, ShowId, UserId};
+use common::{Currency, FieldError, HallId, MovieId, Problem, ShowId, UserId};
 use engine::leaders::ShowHandle;
 use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
 use show::{
-    CommandRecord, Created, Event, PlanRow, PlanSeat, PriceLine, Rules, SeatType, ShowFormat, TaxRate, Terms,
-    select_prices,
+    CommandRecord, Created, DetailsPatch, Event, PriceLine, Rules, SaleEnds, SeatType, ShowFormat, TaxRate,
+    Visibility, select_prices,
 };
 use utoipa::ToSchema;
 
+use super::booking::{self, Occupancy};
 use super::view::screening;
-use super::{booking, booking_recovery};
+use super::{booking_recovery, film};
 use crate::app::{App, db_failed};
+use crate::cinemas::ShowDefaults;
 use crate::commands::RequestOrigin;
 use crate::halls::{self, HallForShow};
-use crate::movies;
 use crate::price_cards::{self, NewPrice, PriceCard, check_prices};
 
-/// The runtime assumed for films of unknown length.
-const USUAL_RUNTIME_MIN: i32 = 120;
 pub(super) const FURTHEST: SignedDuration = SignedDuration::from_hours(24 * 730);
 
 /// A start in the next year, so that the example in the API document stays valid.
@@ -30,7 +28,8 @@ fn example_start() -> String {
     format!("{}-12-18T19:30:00Z", common::clock::now().to_zoned(jiff::tz::TimeZone::UTC).year() + 1)
 }
 
-#[derive(Debug, Deserialize, Serialize, ToSchema)]
+/// Where a field is absent, the defaults of the hall and of the cinema (`show_defaults`) come before those stated here.
+#[derive(Clone, Debug, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(examples(json!({
     "hall_id": "hal_06ct9sl7o1ujt2ov06ct9sid08", "movie_id": "mov_06ct9sl7o1ujt2ov06ct9sid08", "starts_at": example_start(),
@@ -48,7 +47,7 @@ pub struct NewShow {
     /// The default is an immediate start of the sale.
     #[schema(value_type = Option<String>, format = DateTime)]
     pub on_sale_at: Option<Timestamp>,
-    /// The default is `2d`.
+    /// The default is `2d`, or the format among `attributes`.
     pub format: Option<ShowFormat>,
     /// Needs at least one price for each seat type of the hall. Without it, the prices follow the cinema's price card.
     #[schema(min_items = 1, max_items = 100)]
@@ -62,16 +61,66 @@ pub struct NewShow {
     /// The tax rate of this show's tickets, instead of that of the price card.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ticket_tax: Option<TaxRate>,
+    /// The length of the film in this show. The default is that of the catalogue, or 120 if it has none.
+    #[schema(minimum = 1, maximum = 1440, example = 112)]
+    pub runtime_min: Option<i32>,
+    /// Between the start and the film. The default is 0.
+    #[schema(maximum = 120, example = 15)]
+    pub advertising_min: Option<u16>,
+    /// A break within the film. The default is 0.
+    #[schema(maximum = 120, example = 0)]
+    pub interval_min: Option<u16>,
+    /// How long the hall stays occupied after the film.
+    #[schema(maximum = 240, example = 20)]
+    pub cleaning_min: Option<u16>,
+    pub sale_ends_min: Option<SaleEnds>,
+    /// A language tag. An empty text means none, whatever the cinema's default.
+    #[schema(max_length = 35, example = "en")]
+    pub audio_language: Option<String>,
+    /// As `audio_language`.
+    #[schema(max_length = 35, example = "de")]
+    pub subtitle_language: Option<String>,
+    /// `3d`, `4d`, `imax`, `70mm`, `35mm`, `dolby_atmos`, `audio_description`, `captions`, `sign_language`, `relaxed`,
+    /// `parent_baby`, `premiere`, or the cinema's own words. Customers see them, and price rules can match them.
+    #[schema(max_items = 12, max_length = 40, example = json!(["relaxed"]))]
+    pub attributes: Option<Vec<String>>,
+    /// For customers, also on tickets and in mails.
+    #[schema(max_length = 300, example = "With a talk by the director")]
+    pub note: Option<String>,
+    /// The default is `public`.
+    pub visibility: Option<Visibility>,
+    /// Whether customers buy a number of places instead of named seats.
+    pub free_seating: Option<bool>,
 }
 
 impl NewShow {
-    fn rules(&self, hold_secs: u32) -> Rules {
+    fn rules(&self, defaults: &ShowDefaults, free_seating: bool, hold_secs: u32) -> Rules {
         Rules {
-            max_seats_per_customer: self.max_seats_per_customer,
-            single_gap_rule: self.single_gap_rule.unwrap_or(false),
-            re_entry: self.re_entry.unwrap_or(false),
+            max_seats_per_customer: self.max_seats_per_customer.or(defaults.max_seats_per_customer),
+            single_gap_rule: !free_seating
+                && self.single_gap_rule.or(defaults.single_gap_rule).unwrap_or(false),
+            re_entry: self.re_entry.or(defaults.re_entry).unwrap_or(false),
+            free_seating,
             hold_secs,
             ..Rules::default()
+        }
+    }
+
+    fn details(&self, defaults: &ShowDefaults, hall: &HallForShow) -> DetailsPatch {
+        let (online, counter) = (defaults.online_sale_ends_min, defaults.counter_sale_ends_min);
+        DetailsPatch {
+            advertising_min: self.advertising_min.or(defaults.advertising_min),
+            interval_min: self.interval_min,
+            cleaning_min: self.cleaning_min.or(Some(hall.settings.cleaning_min)),
+            sale_ends_min: self.sale_ends_min.or(Some(SaleEnds { online, counter, partner: None })),
+            audio_language: Some(self.audio_language.as_ref().or(defaults.audio_language.as_ref()).cloned()),
+            subtitle_language: Some(
+                self.subtitle_language.as_ref().or(defaults.subtitle_language.as_ref()).cloned(),
+            ),
+            format: self.format,
+            attributes: self.attributes.clone(),
+            note: Some(self.note.clone()),
+            visibility: self.visibility,
         }
     }
 }
@@ -83,36 +132,10 @@ pub async fn create(
     origin: RequestOrigin,
     new: NewShow,
 ) -> Result<ShowHandle, Problem> {
-    // Before the hall is read, because a region that recovers may not have it yet.
-    booking_recovery::require_complete(app).await?;
-    let hall = halls::current(app, new.hall_id).await?;
-    let hall = hall.ok_or_else(|| Problem::invalid("hall_id", "there is no such hall"))?;
-    let movie = movies::find(app, new.movie_id).await?;
-    let movie = movie.ok_or_else(|| Problem::invalid("movie_id", "there is no such movie"))?;
-    let now = common::clock::now();
-    let card = price_cards::get(&app.db().await?, hall.cinema_id).await.map_err(db_failed)?;
-    // After a change of the cinema's currency, the card's amounts are wrong until a manager replaces it.
-    let card = card.filter(|card| card.currency == hall.currency);
-    let (prices, terms) = check(&new, &hall, card.as_ref(), now)?;
     let id = ShowId::new(app.region());
-    let facts = facts(app, id, &new, hall, movie, prices, terms.stored());
-    app.require_version(facts.version())?;
-
-    booking::book(app, id, facts.hall, facts.starts_at, facts.ends_at(facts.starts_at)).await?;
-    let registered = app.registry.create_show(id, app.region()).await;
-    let created = match registered {
-        Ok(record) => {
-            app.view.note(record);
-            let events = vec![Event::Created(Box::new(facts))];
-            let from = origin.address.map(|address| address.to_string());
-            let group = CommandRecord { at: now, by: Some(by), key: None, trace: origin.trace, from, events };
-            app.engine.leaders.create(id, group).await.map_err(Problem::from)
-        }
-        Err(error) => {
-            tracing::warn!(%error, "cannot register a show");
-            Err(Problem::unavailable("registry-unavailable", "shows cannot be created at the moment", 2))
-        }
-    };
+    let facts = prepare(app, id, &new).await?;
+    booking::book(app, id, Occupancy::of_new(&facts)).await?;
+    let created = begin(app, by, origin, facts).await;
     if created.is_err() {
         // If this process crashes before, the reconciler frees the hall.
         booking::free(app, id).await;
@@ -120,36 +143,100 @@ pub async fn create(
     created
 }
 
-/// The prices in the cinema's currency and the terms, or every invalid field.
-fn check(
-    new: &NewShow,
-    hall: &HallForShow,
-    card: Option<&PriceCard>,
-    now: Timestamp,
-) -> Result<(Vec<PriceLine>, Terms), Problem> {
+/// The show that the request would create. Checks everything but whether the hall is free, and has no effect.
+pub async fn prepare(app: &App, id: ShowId, new: &NewShow) -> Result<Created, Problem> {
+    // Before the hall is read, because a region that recovers may not have it yet.
+    booking_recovery::require_complete(app).await?;
+    let hall = halls::current(app, new.hall_id).await?;
+    let hall = hall.ok_or_else(|| Problem::invalid("hall_id", "there is no such hall"))?;
+    hall.require_open()?;
+    let movie = film::find(app, hall.cinema_id, new.movie_id).await?;
+    let card = price_cards::get(&app.db().await?, hall.cinema_id).await.map_err(db_failed)?;
+    // After a change of the cinema's currency, the card's amounts are wrong until a manager replaces it.
+    let card = card.filter(|card| card.currency == hall.currency);
+
     let mut faults = Vec::new();
     let mut fault = |field: String, message: String| faults.push(FieldError { field, message });
+    check(new, common::clock::now(), &mut fault);
+    let defaults = hall.cinema.show_defaults.clone().unwrap_or_default();
+    let details = new.details(&defaults, &hall).checked(&mut fault);
+    let mut facts = facts(app, id, new, &defaults, hall);
+    (facts.format, facts.details) = details.applied_to(&facts);
+    facts.set_film(film::for_show(app, &movie, facts.country.as_deref(), new.runtime_min));
+    set_prices(&mut facts, new, card.as_ref(), &mut fault);
+    common::http::reject_invalid_fields(faults)?;
+    app.require_version(facts.version())?;
+    Ok(facts)
+}
+
+/// Registers the show and begins its journal. The caller has booked the hall.
+pub async fn begin(
+    app: &App,
+    by: UserId,
+    origin: RequestOrigin,
+    facts: Created,
+) -> Result<ShowHandle, Problem> {
+    let id = facts.show;
+    #[cfg(any(test, feature = "testing"))]
+    crate::journals::WithoutRegistry::note(app, id);
+    if app.view.show(id).is_none() {
+        let record = app.registry.create_show(id, app.region()).await.map_err(|error| {
+            tracing::warn!(%error, "cannot register a show");
+            Problem::unavailable("registry-unavailable", "shows cannot be created at the moment", 2)
+        })?;
+        app.view.note(record);
+    }
+    let events = vec![Event::Created(Box::new(facts))];
+    let (at, from) = (common::clock::now(), origin.address.map(|address| address.to_string()));
+    let group = CommandRecord { at, by: Some(by), key: None, trace: origin.trace, from, events };
+    Ok(app.engine.leaders.create(id, group).await?)
+}
+
+fn check(new: &NewShow, now: Timestamp, fault: &mut impl FnMut(String, String)) {
     if new.starts_at <= now {
         fault("starts_at".into(), "must be in the future".into());
     } else if new.starts_at.duration_since(now) > FURTHEST {
         fault("starts_at".into(), "must be within two years".into());
     }
-    check_on_sale_at(new.on_sale_at, new.starts_at, &mut fault);
-    check_seat_limit(new.max_seats_per_customer, &mut fault);
-    let in_hall: BTreeSet<SeatType> =
-        hall.layout.rows.iter().flat_map(|row| row.seats.iter().map(|seat| seat.kind)).collect();
-    let screening = screening(new.starts_at, &hall.time_zone, new.format.unwrap_or_default());
-    let lines = match &new.prices {
-        Some(prices) => check_prices(prices, hall.currency, &in_hall, &mut fault),
+    check_on_sale_at(new.on_sale_at, new.starts_at, fault);
+    check_seat_limit(new.max_seats_per_customer, fault);
+    film::check_runtime(new.runtime_min, fault);
+}
+
+/// Sets the prices in the cinema's currency, and the terms. Reports invalid fields.
+fn set_prices(
+    facts: &mut Created,
+    new: &NewShow,
+    card: Option<&PriceCard>,
+    fault: &mut impl FnMut(String, String),
+) {
+    let in_hall = show::seat_types(&facts.rows);
+    let screening = screening(new.starts_at, &facts.time_zone, facts.format, &facts.details.attributes);
+    let prices = match &new.prices {
+        Some(prices) => own_prices(prices, facts.currency, &in_hall, facts.rules.free_seating, fault),
         None => card.and_then(|card| select_prices(&card.rules, screening, &in_hall)).unwrap_or_else(|| {
             fault("prices".into(), "no rule of the cinema's price card matches this show".into());
             Vec::new()
         }),
     };
-    let own_rate = new.ticket_tax.as_ref().map(|rate| check_ticket_tax(rate, &mut fault));
-    common::http::reject_invalid_fields(faults)?;
+    let own_rate = new.ticket_tax.as_ref().map(|rate| check_ticket_tax(rate, fault));
     let terms = card.map(|card| card.terms_on(screening.business_day)).unwrap_or_default();
-    Ok((lines, terms.with_own_ticket_rate(own_rate)))
+    (facts.prices, facts.terms) = (prices, terms.with_own_ticket_rate(own_rate).stored());
+}
+
+/// Prices that were set by hand. With free seating, only standard places need one.
+pub(super) fn own_prices(
+    prices: &[NewPrice],
+    currency: Currency,
+    in_hall: &BTreeSet<SeatType>,
+    free_seating: bool,
+    fault: &mut impl FnMut(String, String),
+) -> Vec<PriceLine> {
+    if free_seating {
+        show::prices_for(&check_prices(prices, currency, &[SeatType::Standard].into(), fault), in_hall)
+    } else {
+        check_prices(prices, currency, in_hall, fault)
+    }
 }
 
 /// The rate in its normal form. Reports invalid fields.
@@ -179,48 +266,22 @@ pub(super) fn check_seat_limit(limit: Option<u32>, fault: &mut impl FnMut(String
     }
 }
 
-fn facts(
-    app: &App,
-    id: ShowId,
-    new: &NewShow,
-    hall: HallForShow,
-    movie: Movie,
-    prices: Vec<PriceLine>,
-    terms: Option<Box<Terms>>,
-) -> Created {
-    let row = |row: &halls::layout::LayoutRow| {
-        let y = row.seats.first().map(|seat| seat.spot().y);
-        let seat = |seat: &halls::layout::LayoutSeat| PlanSeat {
-            number: seat.number.clone(),
-            kind: seat.kind,
-            x: Some(seat.spot().x),
-            y: Some(seat.spot().y).filter(|own| Some(*own) != y),
-        };
-        let seats = row.seats.iter().map(seat).collect();
-        PlanRow { row: row.row.clone(), separator: row.separator.clone(), y, seats }
-    };
+/// The show without its film, details and prices.
+fn facts(app: &App, id: ShowId, new: &NewShow, defaults: &ShowDefaults, hall: HallForShow) -> Created {
+    let free_seating = new.free_seating.unwrap_or(hall.settings.free_seating);
     Created {
-        show: id,
-        home: app.region().clone(),
-        cinema: hall.cinema_id,
         cinema_name: hall.cinema_name,
         address: hall.cinema_address,
+        country: hall.cinema.country,
         hall: hall.hall_id,
         hall_name: hall.hall_name,
         layout_version: hall.layout_version,
-        movie: movie.id,
-        title: movie.title,
-        runtime_min: movie.runtime_min.unwrap_or(USUAL_RUNTIME_MIN),
         time_zone: hall.time_zone,
-        currency: hall.currency,
-        starts_at: new.starts_at,
         on_sale_at: new.on_sale_at,
-        format: new.format.unwrap_or_default(),
         prices_from_card: new.prices.is_none(),
-        rows: hall.layout.rows.iter().map(row).collect(),
-        prices,
-        rules: new.rules(app.config.hold_secs),
-        terms,
+        rows: hall.layout.plan(free_seating),
+        rules: new.rules(defaults, free_seating, app.config.hold_secs),
+        ..Created::blank(id, app.region().clone(), hall.cinema_id, hall.currency, new.starts_at)
     }
 }
 
@@ -237,7 +298,9 @@ mod tests {
         let facts = facts();
         let body = json!({"hall_id": facts.hall, "movie_id": facts.movie, "starts_at": facts.starts_at, field: value});
         let new: NewShow = serde_json::from_value(body).unwrap();
-        json!(ShowView::of(&Stage::of(facts_with(|rules| *rules = new.rules(600))).show))
+        json!(ShowView::of(
+            &Stage::of(facts_with(|rules| *rules = new.rules(&Default::default(), false, 600))).show
+        ))
     }
 
     #[test]

@@ -8,13 +8,14 @@ use std::io::Write;
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use axum::response::{IntoResponse, Response};
-use common::http::{Conditions, Page};
+use common::http::{Conditions, Page, Paging};
 use common::{CinemaId, MovieId, Problem, RegionName};
 use data_encoding::HEXLOWER;
 use http::{HeaderValue, StatusCode, header};
 use jiff::Timestamp;
 use serde_json::{Map, Value};
 use sha2::{Digest, Sha256};
+use show::{USUAL_CLEANING_MIN, Visibility};
 use tokio_postgres::Row;
 use tokio_postgres::types::ToSql;
 use uuid::Uuid;
@@ -40,6 +41,8 @@ pub(super) struct Selection {
     pub near: Option<(f64, f64)>,
     pub after: Option<Position>,
     pub limit: i64,
+    /// The least visible shows that the caller may see.
+    pub down_to: Visibility,
 }
 
 /// One show as the statement returns it: the digest of its view, four counts of seats, and its [`Position`].
@@ -66,6 +69,11 @@ impl Selection {
             Some(_) => ("distance_m(c.latitude, c.longitude, $5, $6)", "distance, starts_at, id"),
             None => ("0::bigint", "starts_at, id"),
         };
+        let visible = match self.down_to {
+            Visibility::Public => "show_is_listed(s.view)",
+            Visibility::Private => "s.view->>'visibility' IS DISTINCT FROM 'draft'",
+            Visibility::Draft => "true",
+        };
         let place = if self.near.is_some() { "JOIN cinemas c ON c.id = s.cinema_id" } else { "" };
         let views =
             if with_views { format!(", array_agg(view::text ORDER BY {order})") } else { String::new() };
@@ -74,7 +82,8 @@ impl Selection {
                                || int8send(distance) || timestamptz_send(starts_at) || uuid_send(id), '' ORDER BY {order}){views}
                FROM (SELECT s.id, s.starts_at, s.view, s.view_digest, p.free, p.held, p.sold, p.blocked, {distance} AS distance
                        FROM shows s JOIN projected p ON p.show_id = s.id {place}
-                      WHERE s.home = $11 AND {movie} AND {cinema} AND ($5::float8 IS NULL) = ($6::float8 IS NULL)
+                      WHERE s.home = $11 AND {movie} AND {cinema} AND {visible}
+                        AND ($5::float8 IS NULL) = ($6::float8 IS NULL)
                         AND s.starts_at >= $3 AND s.starts_at < coalesce($4::timestamptz, 'infinity')
                         AND ($7::bigint IS NULL OR ({distance}, s.starts_at, s.id) > ($7, $8::timestamptz, $9::uuid))
                       ORDER BY {order} LIMIT $10) page"
@@ -144,7 +153,15 @@ fn cursor(record: &Record) -> String {
     format!("{distance} {at} {}", Uuid::from_bytes(part(record, 48)))
 }
 
-pub(super) fn parse_cursor(text: &str) -> Option<Position> {
+/// The position after which the requested page begins.
+pub(super) fn position(paging: &Paging) -> Result<Option<Position>, Problem> {
+    let parse = |text: String| {
+        parse_cursor(&text).ok_or_else(|| Problem::invalid("cursor", "is not a cursor of this list"))
+    };
+    paging.after()?.map(parse).transpose()
+}
+
+fn parse_cursor(text: &str) -> Option<Position> {
     let mut parts = text.split(' ');
     Some((parts.next()?.parse().ok()?, parts.next()?.parse().ok()?, parts.next()?.parse().ok()?))
 }
@@ -193,6 +210,13 @@ impl RenderedViews {
         // These complete the rows that an earlier release writes during an upgrade.
         view.entry("format").or_insert("2d".into());
         view.entry("prices_from_card").or_insert(false.into());
+        let formats = Vec::from_iter(view.get("format").filter(|format| **format != "2d").cloned());
+        view.entry("attributes").or_insert(formats.into());
+        view.entry("visibility").or_insert("public".into());
+        view.entry("cleaning_min").or_insert(USUAL_CLEANING_MIN.into());
+        for number in ["advertising_min", "interval_min", "revision"] {
+            view.entry(number).or_insert(0.into());
+        }
         let object = serde_json::to_string(&view)?;
         let members: Arc<str> = object[1..object.len() - 1].into();
         let (mut views, bytes) = (self.views(), members.len() + OVERHEAD_BYTES);

@@ -3,8 +3,10 @@
 
 mod booking;
 mod booking_recovery;
+mod change;
 mod corrections;
 mod create;
+mod film;
 mod http;
 mod list;
 mod problems;
@@ -18,10 +20,15 @@ use common::authz::Permission;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
+pub(crate) use self::booking::{Occupancy, require_free};
+pub(crate) use self::booking_recovery::require_complete as require_bookings;
+pub(crate) use self::change::{PreparedChange, ShowPatch, prepare_change};
 pub(crate) use self::corrections::Corrector;
+pub(crate) use self::create::{NewShow, begin, prepare};
 pub(crate) use self::http::manage::reason;
 pub use self::http::rendered_maps;
-use self::http::{events, manage};
+use self::http::{events, manage, staff};
+pub(crate) use self::rebooking::{book_hall, keep_booking};
 use crate::app::{App, States};
 use crate::feature::Feature;
 use crate::forward;
@@ -47,6 +54,7 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", http::SEATS, Permission::Public),
     ("GET", "/v1/shows/{id}/seats/events", Permission::Public),
     ("GET", "/v1/shows/{id}/best-seats", Permission::Public),
+    ("GET", "/v1/cinemas/{id}/shows", Permission::SignedIn),
     ("GET", "/v1/cinemas/{id}/conflicts", Permission::Role("show", "write")),
 ];
 
@@ -59,6 +67,7 @@ fn routes() -> OpenApiRouter<App> {
         .routes(routes!(http::seats))
         .routes(routes!(events::watch))
         .routes(routes!(http::best))
+        .routes(routes!(staff::list))
         .routes(routes!(corrections::conflicts))
         .route_layer(axum::middleware::map_request(http::hide_books))
 }

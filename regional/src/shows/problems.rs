@@ -5,6 +5,6 @@ use common::ProblemCode;
 pub const CODES: &[ProblemCode] = &[ProblemCode::new(
     "hall-busy",
     &[409],
-    "Another show occupies the hall at that time, including 20 minutes after its film.",
+    "Another show occupies the hall at that time, including its advertising, interval and cleaning.",
     "Choose another time or hall.",
 )];

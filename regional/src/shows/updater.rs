@@ -101,6 +101,8 @@ struct ListedShow {
     #[serde(default)]
     format: ShowFormat,
     #[serde(default)]
+    attributes: Vec<String>,
+    #[serde(default)]
     prices_from_card: bool,
     prices: Vec<ListedPrice>,
     terms: Option<Terms>,
@@ -124,7 +126,7 @@ impl ListedShow {
         let present: Vec<PriceLine> = self.prices.iter().map(line).collect();
         // Every seat type of the hall has a price.
         let in_hall = present.iter().map(|price| price.seat_type).collect();
-        let screening = screening(self.starts_at, &self.time_zone, self.format);
+        let screening = screening(self.starts_at, &self.time_zone, self.format, &self.attributes);
         let card_prices = select_prices(&card.rules, screening, &in_hall)
             .filter(|prices| self.prices_from_card && *prices != present);
         let (has, of_card) = (self.terms.clone().unwrap_or_default(), card.terms_on(screening.business_day));

@@ -1,16 +1,14 @@
 //! Shows and their seats as the API represents them.
 
+use common::catalogue::AgeRating;
 use common::{CinemaId, HallId, Money, MovieId, RegionName, ShowId};
 use engine::seat_map::wire::PriceView;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
-use jiff::{SignedDuration, Timestamp, Zoned};
+use jiff::{Timestamp, Zoned};
 use serde::Serialize;
-use show::{Screening, SeatType, Show, ShowFormat, ShowStatus, Terms};
+use show::{SaleEnds, Screening, SeatType, Show, ShowFormat, ShowStatus, Terms, Visibility};
 use utoipa::ToSchema;
-
-/// The time that a hall stays booked after the film, for the audience to leave and for cleaning.
-pub const TURNAROUND: SignedDuration = SignedDuration::from_mins(20);
 
 /// A show that starts before this local hour belongs to the previous business day.
 const BUSINESS_DAY_BEGINS_HOUR: i8 = 6;
@@ -22,16 +20,32 @@ pub struct ShowView {
     pub region: RegionName,
     pub cinema_id: CinemaId,
     pub cinema_name: String,
+    /// Of the cinema, as in ISO 3166-1.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "DE")]
+    pub country: Option<String>,
     pub hall_id: HallId,
     pub hall_name: String,
     pub layout_version: i32,
     pub movie_id: MovieId,
+    /// The film's title in the cinema's country.
     pub title: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub age_rating: Option<AgeRating>,
     pub runtime_min: i32,
+    /// `true` if `runtime_min` was set for this show. Absent if it follows the film.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_own_runtime: bool,
+    /// Between the start and the film.
+    pub advertising_min: u16,
+    pub interval_min: u16,
+    /// How long the hall stays occupied after `ends_at`.
+    pub cleaning_min: u16,
     pub starts_at: Timestamp,
     /// In the cinema's time zone, with its offset.
     #[schema(example = "2026-11-21T20:15:00+01:00")]
     pub starts_at_local: String,
+    /// The end of the film, after advertising and the interval.
     pub ends_at: Timestamp,
     /// The business day for accounting. A show at 01:00 belongs to the previous day.
     #[schema(example = "2026-11-21")]
@@ -39,7 +53,24 @@ pub struct ShowView {
     #[schema(example = "Europe/Berlin")]
     pub time_zone: String,
     pub on_sale_at: Option<Timestamp>,
+    /// Absent if all channels have their default.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sale_ends_min: Option<SaleEnds>,
+    /// The main format. `attributes` has all.
     pub format: ShowFormat,
+    #[schema(example = json!(["imax", "3d"]))]
+    pub attributes: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "en")]
+    pub audio_language: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "de")]
+    pub subtitle_language: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub note: Option<String>,
+    pub visibility: Visibility,
+    /// How often people have changed the show itself. Sales and automatic corrections do not count.
+    pub revision: u32,
     /// Whether `prices` follow the cinema's price card. Otherwise they were set by hand.
     pub prices_from_card: bool,
     pub status: ShowStatus,
@@ -51,6 +82,9 @@ pub struct ShowView {
     pub single_gap_rule: bool,
     /// Whether visitors may leave and enter again with the same ticket.
     pub re_entry: bool,
+    /// `true` if customers buy a number of places instead of named seats. Absent otherwise.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub free_seating: bool,
     pub availability: Availability,
 }
 
@@ -86,9 +120,14 @@ fn business_day(local: &Zoned) -> Date {
 }
 
 /// What the rules of a price card select a show by.
-pub fn screening(starts_at: Timestamp, zone: &str, format: ShowFormat) -> Screening {
+pub fn screening<'a>(
+    starts_at: Timestamp,
+    zone: &str,
+    format: ShowFormat,
+    attributes: &'a [String],
+) -> Screening<'a> {
     let local = local(starts_at, zone);
-    Screening { business_day: business_day(&local), time: local.time(), format }
+    Screening { business_day: business_day(&local), time: local.time(), format, attributes }
 }
 
 /// The first instant of a business day.
@@ -99,26 +138,39 @@ pub fn business_day_begins(day: Date, zone: &str) -> Result<Timestamp, jiff::Err
 
 impl ShowView {
     pub fn of(show: &Show) -> Self {
-        let facts = &show.plan.facts;
+        let (facts, details) = (&show.plan.facts, &show.plan.facts.details);
         let [free, held, sold, blocked] = show.counts();
         Self {
             id: facts.show,
             region: facts.home.clone(),
             cinema_id: facts.cinema,
             cinema_name: facts.cinema_name.clone(),
+            country: facts.country.clone(),
             hall_id: facts.hall,
             hall_name: facts.hall_name.clone(),
             layout_version: facts.layout_version,
             movie_id: facts.movie,
             title: facts.title.clone(),
+            age_rating: facts.age_rating.clone(),
             runtime_min: facts.runtime_min,
+            has_own_runtime: facts.has_own_runtime,
+            advertising_min: details.advertising_min,
+            interval_min: details.interval_min,
+            cleaning_min: details.cleaning_min,
             starts_at: show.starts_at,
             starts_at_local: local_text(show.starts_at, &facts.time_zone),
             ends_at: facts.ends_at(show.starts_at),
             business_date: business_date(show.starts_at, &facts.time_zone),
             time_zone: facts.time_zone.clone(),
             on_sale_at: show.on_sale_at,
+            sale_ends_min: Some(details.sale_ends_min).filter(|ends| !ends.is_default()),
             format: facts.format,
+            attributes: facts.attributes(),
+            audio_language: details.audio_language.clone(),
+            subtitle_language: details.subtitle_language.clone(),
+            note: details.note.clone(),
+            visibility: details.visibility,
+            revision: show.revision,
             prices_from_card: facts.prices_from_card,
             status: show.status,
             prices: facts
@@ -134,7 +186,8 @@ impl ShowView {
             max_seats_per_customer: facts.rules.max_seats_per_customer,
             single_gap_rule: facts.rules.single_gap_rule,
             re_entry: facts.rules.re_entry,
-            availability: Availability { total: show.seats.len(), free, held, sold, blocked },
+            free_seating: facts.rules.free_seating,
+            availability: Availability { total: show.plan.seats() as usize, free, held, sold, blocked },
         }
     }
 }

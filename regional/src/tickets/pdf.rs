@@ -109,15 +109,20 @@ fn write(
         ticket.category_label.as_ref().or(texts.categories.get(&ticket.category)).unwrap_or(&ticket.category);
     let proof = ticket.proof.clone().unwrap_or_default();
     let booking = texts.booking.replace("{reference}", &ticket.reference);
+    let facts = show.facts();
+    let version = facts.line(TEXTS.tag_of(texts));
+    let small = |max_lines| Style { size: 8.0, bold: false, max_lines };
     let mut column = Column { left: MARGIN, top: HEIGHT - MARGIN, width: WIDTH - 2.0 * MARGIN };
     for (style, text) in [
         (plain(11.0), &show.cinema_name),
         (plain(8.0), &ticket.address),
         (bold(22.0, 3), &show.title),
+        (small(2), &version),
         (plain(13.0), &format!("{}, {}", local_time(&show.starts_at_local, &texts.time), show.hall_name)),
         (bold(20.0, 1), &texts.seat.replace("{seat}", &ticket.seat)),
         (plain(11.0), &format!("{category}. {booking}")),
         (plain(8.0), &proof),
+        (small(3), &facts.note),
     ] {
         if !text.is_empty() {
             column.top = typesetter.draw(content, fonts, text, style, column);
@@ -193,6 +198,7 @@ mod tests {
                 hall_name: "Sala Ż".into(),
                 starts_at: now,
                 starts_at_local: "2027-03-01T20:15:00+01:00".into(),
+                ..ShowBrief::of(&show::testing::Stage::new().show)
             },
             address: "Nowy Świat 63, 00-042 Warszawa".into(),
         }
@@ -242,6 +248,19 @@ mod tests {
             });
             let has_word = String::from_utf8_lossy(&one).contains(&format!("> <{:04X}>", u32::from('Ü')));
             assert_eq!((has_word, one == other), (is_void, is_void), "{status:?}");
+        }
+    }
+
+    #[test]
+    fn the_facts_of_the_show_are_printed() {
+        let mut ticket = ticket("A");
+        (ticket.show.attributes, ticket.show.note) = (vec!["sign_language".into()], Some("Ω".into()));
+        let page = page(&mut Typesetter::new(Default::default()), &ticket, "de").unwrap();
+        for letter in ['ä', 'Ω'] {
+            assert!(
+                String::from_utf8_lossy(&page).contains(&format!("> <{:04X}>", u32::from(letter))),
+                "{letter}"
+            );
         }
     }
 

@@ -2,7 +2,7 @@
 
 use jiff::Timestamp;
 
-use crate::{PriceLine, TaxRate, Terms};
+use crate::{DetailsPatch, PriceLine, ShowFilm, TaxRate, Terms};
 
 #[derive(Clone, Debug, Default)]
 pub struct ChangeShow {
@@ -21,4 +21,11 @@ pub struct ChangeShow {
     pub terms: Option<Option<Box<Terms>>>,
     /// The show's own rate of tickets, for reservations from now on. `Some(None)`: that of the terms.
     pub ticket_tax: Option<Option<TaxRate>>,
+    pub details: Box<DetailsPatch>,
+    /// Another film, or the same one with the length of the catalogue.
+    pub film: Option<Box<ShowFilm>>,
+    /// A length that corrections of the film leave alone.
+    pub own_runtime_min: Option<i32>,
+    /// The [`crate::Show::revision`] that the caller has seen.
+    pub if_revision: Option<u32>,
 }

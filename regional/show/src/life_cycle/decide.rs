@@ -4,30 +4,38 @@ use jiff::Timestamp;
 use types::RefundId;
 
 use super::commands::ChangeShow;
-use super::events::{CorrectableFacts, FactsCorrection};
+use super::events::{CorrectableFacts, DetailsChange, FactsCorrection, FilmChange};
 use crate::orders::Canceling;
 use crate::payments::{refund_ids, spread};
 use crate::pricing::{change_terms, settle_canceled_show};
 use crate::versions::MONEY;
-use crate::{Event, Refusal, Reservation, ReservationStatus, Show, ShowStatus, WithId};
+use crate::{
+    Event, Refusal, Reservation, ReservationStatus, SalesChannel, Show, ShowStatus, Visibility, WithId,
+};
 
 /// Keeps an entry of [`cancel_rest`] below half a megabyte, even if its orders are large and have many fees.
 const CREDITS_AT_ONCE: usize = 5_000;
 
-pub(crate) fn on_sale(show: &Show, now: Timestamp) -> Result<(), Refusal> {
+/// `channel` is the counter whenever staff act for somebody else.
+pub(crate) fn on_sale(show: &Show, channel: SalesChannel, now: Timestamp) -> Result<(), Refusal> {
     if show.status == ShowStatus::Canceled {
         return Err(Refusal::NotOnSale("the show is canceled"));
+    }
+    if show.plan.facts.details.visibility == Visibility::Draft {
+        return Err(Refusal::NotOnSale("the show is a draft"));
     }
     if show.on_sale_at.is_some_and(|at| now < at) {
         return Err(Refusal::NotOnSale("the sale has not begun"));
     }
-    if now >= show.starts_at {
-        return Err(Refusal::NotOnSale("the show has begun"));
+    let ends_at = show.sale_ends_at(channel);
+    if now >= ends_at {
+        let why = if ends_at == show.starts_at { "the show has begun" } else { "the sale has ended" };
+        return Err(Refusal::NotOnSale(why));
     }
     Ok(())
 }
 
-/// Changes the start, the beginning of the sale, the prices or the seat limit. A show that has begun cannot be changed.
+/// Changes the start, the sale, the prices, the seat limit, the details or the film. A show that has begun cannot be changed.
 pub(crate) fn change(show: &Show, command: &ChangeShow, now: Timestamp) -> Result<Vec<Event>, Refusal> {
     scheduled(show)?;
     if now >= show.starts_at {
@@ -47,7 +55,40 @@ pub(crate) fn change(show: &Show, command: &ChangeShow, now: Timestamp) -> Resul
     {
         events.push(Event::SeatLimitChanged { limit, was: facts.rules.max_seats_per_customer });
     }
+    events.extend(change_details(show, command)?);
+    events.extend(change_film(show, command)?);
+    // Without events the precondition does not matter, so that a request can be repeated after a lost response.
+    if !events.is_empty() && command.if_revision.is_some_and(|seen| seen != show.revision) {
+        return Err(Refusal::ShowChanged { revision: show.revision });
+    }
     Ok(events)
+}
+
+fn change_details(show: &Show, command: &ChangeShow) -> Result<Option<Event>, Refusal> {
+    let facts = &show.plan.facts;
+    let (format, details) = command.details.applied_to(facts);
+    if (format, &details) == (facts.format, &facts.details) {
+        return Ok(None);
+    }
+    if details.visibility == Visibility::Draft && show.has_sales() {
+        return Err(Refusal::WrongState("a show with sales cannot become a draft; make it private instead"));
+    }
+    let change = DetailsChange { format, details, was_format: facts.format, was: facts.details.clone() };
+    Ok(Some(Event::DetailsChanged(Box::new(change))))
+}
+
+fn change_film(show: &Show, command: &ChangeShow) -> Result<Option<Event>, Refusal> {
+    let was = show.plan.facts.film();
+    let mut now = command.film.as_deref().unwrap_or(&was).clone();
+    if let Some(minutes) = command.own_runtime_min {
+        (now.runtime_min, now.has_own_runtime) = (minutes, true);
+    }
+    if now.movie != was.movie && show.has_sales() {
+        return Err(Refusal::WrongState(
+            "the film of a show with sales cannot be replaced; cancel the show instead",
+        ));
+    }
+    Ok((now != was).then(|| Event::FilmChanged(Box::new(FilmChange { now, was }))))
 }
 
 /// Ends the sale for good. [`cancel_rest`] cancels the reservations in batches, because those of a full hall
@@ -95,6 +136,13 @@ pub(crate) fn cancel_rest(
 }
 
 impl Show {
+    /// Whether seats are held, or anybody has ever had a ticket or begun to pay. Receipts name the film, and a late
+    /// payment can revive an expired reservation.
+    pub fn has_sales(&self) -> bool {
+        self.payments.values().next().is_some()
+            || self.reservations.values().any(|order| order.is_live() || order.has_tickets())
+    }
+
     /// Whether the show is canceled, and [`crate::Command::CancelRest`] still has work to do, now or later.
     pub fn is_being_canceled(&self) -> bool {
         self.status == ShowStatus::Canceled
@@ -121,7 +169,9 @@ impl Show {
 
 /// Corrects a show that has not begun. Past and canceled shows keep the data that they had.
 pub(crate) fn correct_facts(show: &Show, wanted: &CorrectableFacts, now: Timestamp) -> Vec<Event> {
-    if show.status == ShowStatus::Canceled || now >= show.starts_at {
+    let facts = &show.plan.facts;
+    let is_outdated = wanted.read_from.is_some_and(|read| read != (facts.movie, facts.hall));
+    if show.status == ShowStatus::Canceled || now >= show.starts_at || is_outdated {
         return Vec::new();
     }
     let correction = wanted.correction_of(show);
@@ -141,13 +191,30 @@ impl CorrectableFacts {
         let [cinema_name, old_cinema_name] = field(&self.cinema_name, &facts.cinema_name);
         let [time_zone, old_time_zone] = field(&self.time_zone, &facts.time_zone);
         let [title, old_title] = field(&self.title, &facts.title);
-        let [runtime_min, old_runtime_min] = field(&self.runtime_min, &facts.runtime_min);
-        let now = Self { cinema_name, time_zone, title, runtime_min };
+        let [runtime_min, old_runtime_min] =
+            field(&self.runtime_min.filter(|_| !facts.has_own_runtime), &facts.runtime_min);
+        let [hall_name, old_hall_name] = field(&self.hall_name, &facts.hall_name);
+        let [country, old_country] = field(&self.country, &facts.country);
+        let [age_rating, old_age_rating] = field(&self.age_rating, &facts.age_rating);
+        let now = Self {
+            cinema_name,
+            time_zone,
+            title,
+            runtime_min,
+            hall_name,
+            country,
+            age_rating,
+            read_from: None,
+        };
         let was = Self {
             cinema_name: old_cinema_name,
             time_zone: old_time_zone,
             title: old_title,
             runtime_min: old_runtime_min,
+            hall_name: old_hall_name,
+            country: old_country,
+            age_rating: old_age_rating,
+            read_from: None,
         };
         (now != Self::default()).then_some(FactsCorrection { now, was, starts_at: show.starts_at })
     }

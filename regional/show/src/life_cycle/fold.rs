@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use jiff::Timestamp;
 
-use super::events::{CorrectableFacts, Created, FactsCorrection};
+use super::events::{CorrectableFacts, Created, DetailsChange, FactsCorrection, ShowFilm};
 use crate::{Show, ShowStatus};
 
 impl Show {
@@ -24,6 +24,15 @@ impl Show {
         correction.now.apply_to(self.facts_mut());
     }
 
+    pub(crate) fn details_changed(&mut self, change: &DetailsChange) {
+        let facts = self.facts_mut();
+        (facts.format, facts.details) = (change.format, change.details.clone());
+    }
+
+    pub(crate) fn film_changed(&mut self, film: &ShowFilm) {
+        self.facts_mut().set_film(film.clone());
+    }
+
     pub(crate) fn seat_limit_changed(&mut self, limit: Option<u32>) {
         self.facts_mut().rules.max_seats_per_customer = limit;
     }
@@ -35,6 +44,14 @@ impl Show {
     /// The show's facts, copied first if other states share them.
     pub(crate) fn facts_mut(&mut self) -> &mut Created {
         &mut Arc::make_mut(&mut self.plan).facts
+    }
+}
+
+impl Created {
+    pub fn set_film(&mut self, film: ShowFilm) {
+        let ShowFilm { movie, title, runtime_min, has_own_runtime, age_rating } = film;
+        (self.movie, self.title, self.age_rating) = (movie, title, age_rating);
+        (self.runtime_min, self.has_own_runtime) = (runtime_min, has_own_runtime);
     }
 }
 
@@ -50,5 +67,8 @@ impl CorrectableFacts {
         set(&mut facts.time_zone, &self.time_zone);
         set(&mut facts.title, &self.title);
         set(&mut facts.runtime_min, &self.runtime_min);
+        set(&mut facts.hall_name, &self.hall_name);
+        set(&mut facts.country, &self.country);
+        set(&mut facts.age_rating, &self.age_rating);
     }
 }

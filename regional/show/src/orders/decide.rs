@@ -49,9 +49,9 @@ fn hold(
         // Callers draw ids at random. Two callers must never share one reservation.
         return Err(Refusal::WrongState("there is such a reservation already"));
     }
-    on_sale(show, now)?;
     let (customer, origin) = (command.customer, command.origin);
     let by_staff = acts_as_staff(command.by_staff, by, customer);
+    on_sale(show, if by_staff { SalesChannel::Counter } else { SalesChannel::of(customer, origin) }, now)?;
     let seats = match &command.selection {
         SeatSelection::Seats(seats) => price_seats(show, seats, None)?,
         SeatSelection::Best { count, kind, category } => {
@@ -114,7 +114,9 @@ pub(crate) fn change_seats(
     version: u32,
 ) -> Result<Vec<Event>, Refusal> {
     let reservation = unpaid(show, command.reservation, now)?;
-    on_sale(show, now)?;
+    let channel = SalesChannel::of(reservation.customer, reservation.origin());
+    let serves = acts_as_staff(command.by_staff, by, reservation.buyer());
+    on_sale(show, if serves { SalesChannel::Counter } else { channel }, now)?;
     let mut seats = price_seats(show, &command.seats, Some(reservation.id))?;
     if same_seats(show, &seats, &reservation) {
         return Ok(Vec::new());
@@ -122,8 +124,6 @@ pub(crate) fn change_seats(
     within_change_limit(show, &reservation)?;
     no_companion_alone(show, &indices(&seats))?;
     within_category_limits(reservation.terms(), &seats)?;
-    let channel = SalesChannel::of(reservation.customer, reservation.origin());
-    let serves = acts_as_staff(command.by_staff, by, reservation.buyer());
     within_channels(show, &seats, &reservation.seats, channel, serves)?;
     let (customer, origin) = (reservation.buyer(), reservation.origin());
     // A change to the same number of seats or fewer is allowed even if the buyer is over a limit, because

@@ -10,7 +10,7 @@ use super::state::{Reservation, ReservationStatus};
 use crate::life_cycle::on_sale;
 use crate::payments::{refund_ids, spread};
 use crate::pricing::{Refundable, credited};
-use crate::{Credit, Event, OrderedItem, Quote, Refusal, Show, Terms};
+use crate::{Credit, Event, OrderedItem, Quote, Refusal, SalesChannel, Show, Terms};
 
 /// The event that replaces the items `had` of a reservation, unless they are the `wanted` ones.
 pub(super) fn order_items(
@@ -33,7 +33,7 @@ pub(crate) fn change_items(
     now: Timestamp,
 ) -> Result<Vec<Event>, Refusal> {
     let reservation = unpaid(show, id, now)?;
-    on_sale(show, now)?;
+    on_sale(show, SalesChannel::of(reservation.customer, reservation.origin()), now)?;
     let had = reservation.order.as_deref().map(|order| order.items.as_slice()).unwrap_or_default();
     let Some(changed) = order_items(reservation.terms(), id, had, items)? else { return Ok(Vec::new()) };
     within_change_limit(show, &reservation)?;

@@ -8,6 +8,7 @@ use utoipa::ToSchema;
 
 use super::events::PriceLine;
 use crate::SeatType;
+use crate::life_cycle::is_same_attribute;
 
 /// How a film is projected.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -29,6 +30,23 @@ impl ShowFormat {
     pub fn is_default(&self) -> bool {
         *self == Self::default()
     }
+
+    /// Its name in the API, and as an attribute.
+    pub fn code(self) -> &'static str {
+        match self {
+            Self::TwoD => "2d",
+            Self::ThreeD => "3d",
+            Self::FourD => "4d",
+            Self::Imax => "imax",
+            Self::SeventyMm => "70mm",
+        }
+    }
+
+    pub(crate) fn of_code(code: &str) -> Option<Self> {
+        [Self::ThreeD, Self::FourD, Self::Imax, Self::SeventyMm]
+            .into_iter()
+            .find(|format| format.code() == code)
+    }
 }
 
 /// Prices for the shows that meet all conditions. A condition that is absent or empty matches every show.
@@ -45,9 +63,14 @@ pub struct PriceRule {
     pub times: Option<RuleTimes>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub dates: Option<RuleDates>,
+    /// The show needs one of them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 10)]
     pub formats: Vec<ShowFormat>,
+    /// The show needs all of them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 12, max_length = 40, example = json!(["relaxed"]))]
+    pub attributes: Vec<String>,
     /// Needs a price for `standard` seats. Seat types without any price cost the same as those.
     #[schema(min_items = 1, max_items = 100)]
     pub prices: Vec<RulePrice>,
@@ -86,21 +109,30 @@ pub struct RulePrice {
 
 /// The properties of a show that rules select by.
 #[derive(Clone, Copy, Debug)]
-pub struct Screening {
+pub struct Screening<'a> {
     pub business_day: Date,
     /// The start by the cinema's clock.
     pub time: Time,
     pub format: ShowFormat,
+    /// With or without the format.
+    pub attributes: &'a [String],
+}
+
+impl Screening<'_> {
+    fn has(&self, attribute: &str) -> bool {
+        self.format.code() == attribute || self.attributes.iter().any(|own| is_same_attribute(own, attribute))
+    }
 }
 
 impl PriceRule {
-    fn matches(&self, screening: Screening) -> bool {
+    fn matches(&self, screening: Screening<'_>) -> bool {
         // Times and dates have a fixed width, so their order is that of their text.
         let time = screening.time.strftime("%H:%M").to_string();
         let day = screening.business_day.to_string();
         let weekday = screening.business_day.weekday().to_monday_one_offset();
         (self.weekdays.is_empty() || self.weekdays.contains(&weekday))
-            && (self.formats.is_empty() || self.formats.contains(&screening.format))
+            && (self.formats.is_empty() || self.formats.iter().any(|format| screening.has(format.code())))
+            && self.attributes.iter().all(|attribute| screening.has(attribute))
             && self.dates.as_ref().is_none_or(|dates| dates.first <= day && day <= dates.last)
             && self.times.as_ref().is_none_or(|RuleTimes { from, until }| {
                 let (has_begun, has_not_ended) = (*from <= time, time < *until);
@@ -112,7 +144,7 @@ impl PriceRule {
 /// The prices of the first matching rule, for a hall with these types of seats.
 pub fn select_prices(
     rules: &[PriceRule],
-    screening: Screening,
+    screening: Screening<'_>,
     in_hall: &BTreeSet<SeatType>,
 ) -> Option<Vec<PriceLine>> {
     let prices = &rules.iter().find(|rule| rule.matches(screening))?.prices;

@@ -110,7 +110,7 @@ const MAX_MOVES: u8 = 3;
 const ADMISSION_PERIOD: SignedDuration = SignedDuration::from_hours(1);
 
 fn customer_may_move(show: &Show, reservation: &Reservation, now: Timestamp) -> Result<(), Refusal> {
-    on_sale(show, now)?;
+    on_sale(show, crate::SalesChannel::Online, now)?;
     if show.starts_at.duration_since(now) < ADMISSION_PERIOD {
         return Err(Refusal::WrongState("the show begins soon; only staff can change seats now"));
     }

@@ -55,6 +55,7 @@ fn a_show_follows_its_cinema_and_its_film_until_it_begins() {
         time_zone: Some("Europe/London".into()),
         title: Some("The Wizard of Oz".into()),
         runtime_min: Some(130),
+        ..CorrectableFacts::default()
     };
     let decision = stage.execute(Command::CorrectFacts(wanted.clone()));
     let Decision::Do(events) = decision else { panic!("{decision:?}") };

@@ -6,6 +6,7 @@ mod corrections;
 mod counter_sales;
 mod exchanges;
 mod gift_codes;
+mod imports;
 mod kinds;
 mod limits;
 mod lines;
@@ -13,6 +14,7 @@ mod model;
 mod movements;
 mod orders;
 mod partial_payments;
+mod programme;
 #[path = "../../../pure.rs"]
 mod pure;
 mod records;

@@ -41,7 +41,14 @@ fn random_commands_are_decided_as_the_slow_model_decides() {
         65,
         &stories(STEPS),
         run_case,
-        &["CategoryNotOffered", "CategoryLimit", "Rescheduled", "TermsChanged"],
+        &[
+            "CategoryNotOffered",
+            "CategoryLimit",
+            "Rescheduled",
+            "TermsChanged",
+            "DetailsChanged",
+            "FilmChanged",
+        ],
     );
 }
 

@@ -9,7 +9,7 @@ const PAGE: &str = include_str!("../../../../docs/reference/selling.md");
 
 /// The number of refusals. A new one compiles only after it gets a number in [`kind`], and the test fails
 /// until [`story`] reaches it.
-const KINDS: usize = 33;
+const KINDS: usize = 34;
 
 fn kind(refusal: &Refusal) -> usize {
     match refusal {
@@ -46,6 +46,7 @@ fn kind(refusal: &Refusal) -> usize {
         Refusal::UpgradeNotFinished => 30,
         Refusal::TooManyChanges { .. } => 31,
         Refusal::CategoryNotOffered { .. } => 32,
+        Refusal::ShowChanged { .. } => 33,
     }
 }
 
@@ -199,6 +200,9 @@ fn story() -> Vec<Refusal> {
         tested.change(held, &[seat]).unwrap();
     }
     no(tested.change(held, &["A4"]));
+
+    let stale = ChangeShow { own_runtime_min: Some(90), if_revision: Some(7), ..ChangeShow::default() };
+    no(refused(tested.execute(Command::ChangeShow(stale))));
 
     let too_new = Decision::Do(vec![Event::ItemsHandedOut { reservation: held }]);
     if let Decision::Refuse(refusal) = too_new.within_version(1) {

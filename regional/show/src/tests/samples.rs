@@ -15,9 +15,11 @@ pub(super) const ALL: &[&str] = &[
     FORMAT_1_EXCHANGE,
     super::cash::FORMAT_1_CASH,
     FORMAT_1_LINES,
+    super::imports::FORMAT_1_IMPORTS,
+    super::programme::FORMAT_1_PROGRAMME,
 ];
 
-fn folded(sample: &str) -> Show {
+pub(super) fn folded(sample: &str) -> Show {
     let entries = (1..).zip(sample.lines());
     let show = entries.fold(None, |show, (seq, line)| {
         let groups = decode(1, line.as_bytes()).unwrap_or_else(|e| panic!("entry {seq}: {e}"));

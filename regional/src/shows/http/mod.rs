@@ -2,6 +2,7 @@
 
 pub(super) mod events;
 pub(super) mod manage;
+pub(super) mod staff;
 
 use axum::RequestExt;
 use axum::body::Body;
@@ -16,10 +17,10 @@ use engine::seat_map::{ContentCoding, Form};
 use http::{HeaderMap, HeaderValue, StatusCode, header};
 use jiff::Timestamp;
 use serde::Deserialize;
-use show::{SeatType, Show, best_seats};
+use show::{SeatType, Show, Visibility, best_seats};
 
 use super::create::{NewShow, create};
-use super::list::{Selection, parse_cursor};
+use super::list::{Selection, position};
 use super::view::{ShowView, Suggestion};
 use crate::app::App;
 use crate::cinemas::model::parse_point;
@@ -59,7 +60,7 @@ pub(super) struct ShowSearch {
 
 /// List shows
 ///
-/// Returns the shows of the region that handles the request (choose one with `X-Region`), or of the given
+/// Returns the public shows of the region that handles the request (choose one with `X-Region`), or of the given
 /// cinema. The earliest show comes first; with `near`, the nearest cinema.
 #[utoipa::path(
     get, path = "/v1/shows", tag = "shows", operation_id = "list_shows",
@@ -80,19 +81,17 @@ pub(super) async fn list(
         return Err(app.not_here(cinema.home_tag(), "cinema"));
     }
     let paging = Paging { limit: query.limit, cursor: query.cursor.clone() };
-    let (limit, after) = (paging.limit()?, paging.after()?);
-    let after = after.map(|text| {
-        parse_cursor(&text).ok_or_else(|| Problem::invalid("cursor", "is not a cursor of this list"))
-    });
+    let limit = paging.limit()?;
     let selection = Selection {
         home: served.0.clone(),
         movie: query.movie_id,
         cinema: query.cinema_id,
         from: query.from.unwrap_or_else(common::clock::now),
         to: query.to,
-        after: after.transpose()?,
+        after: position(&paging)?,
         near: query.near.as_deref().map(parse_point).transpose()?,
         limit,
+        down_to: Visibility::Public,
     };
     app.projection_queue.caught_up().await;
     let mut response = selection.answer(&app, &conditions).await?;
@@ -108,7 +107,7 @@ pub(super) async fn list(
     responses(
         (status = 201, description = "The show", body = ShowView,
          headers(("Location" = String, description = "The path of the show"))),
-        (status = 409, description = "`hall-busy`: the show overlaps another one in this hall",
+        (status = 409, description = "`hall-busy`: the show overlaps another one in this hall; `upgrade-not-finished`",
          body = ProblemDetails, content_type = "application/problem+json"),
     )
 )]
@@ -138,6 +137,8 @@ pub(super) async fn post(
 }
 
 /// Read a show
+///
+/// Everybody who has its id can read a private show. A draft is 404, except with a token that may change the cinema's shows.
 #[utoipa::path(
     get, path = "/v1/shows/{id}", tag = "shows", operation_id = "get_show",
     params(
@@ -155,13 +156,33 @@ pub(super) async fn post(
 )]
 pub(super) async fn read(
     State(app): State<App>,
+    authorized: Authorized,
     conditions: Conditions,
     Path(id): Path<ShowId>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let freshest = requires_owner(&headers);
-    let answer =
-        |show: &Show| conditions.answer(i64::try_from(show.seq).unwrap_or(i64::MAX), &ShowView::of(show));
+    let mut draft_of = None;
+    let answer = |show: &Show| {
+        let facts = &show.plan.facts;
+        draft_of = (facts.details.visibility == Visibility::Draft).then_some(facts.cinema);
+        conditions.answer(i64::try_from(show.seq).unwrap_or(i64::MAX), &ShowView::of(show))
+    };
+    let response = answer_from_state(&app, id, requires_owner(&headers), answer).await?;
+    let Some(cinema) = draft_of else { return Ok(response) };
+    let is_planner = match authorized.signed_in(&headers) {
+        Some(caller) => crate::rights::may_for(&app, &caller, cinema, "show", "write").await?,
+        None => false,
+    };
+    if is_planner { Ok(staff::not_shared(response)) } else { Err(Problem::not_found("show")) }
+}
+
+/// Answers from the leader's state or from a copy.
+async fn answer_from_state(
+    app: &App,
+    id: ShowId,
+    freshest: bool,
+    answer: impl FnOnce(&Show) -> Response,
+) -> Result<Response, Problem> {
     if let Some(copy) = app.engine.copy(id, freshest).await {
         return Ok(with_copy_headers(&copy, copy.read(answer)));
     }

@@ -9,8 +9,7 @@ use show::{Command, CommandRequest, Event, Method, StartPayment};
 use tokio_util::sync::CancellationToken;
 
 use crate::movies::store;
-use crate::shows::view::TURNAROUND;
-use crate::shows::{Corrector, booking, booking_recovery};
+use crate::shows::{Corrector, Occupancy, booking, booking_recovery};
 use crate::testing::box_office::BoxOffice;
 use crate::testing::{TestRegion, wait_until};
 
@@ -18,7 +17,7 @@ use crate::testing::{TestRegion, wait_until};
 pub(super) struct House {
     pub(super) test: TestRegion,
     pub(super) cinema: CinemaId,
-    hall: HallId,
+    pub(super) hall: HallId,
     pub(super) movie: MovieId,
     /// The start of the first show: tomorrow, at a whole second, as the API returns times.
     opens_at: Timestamp,
@@ -60,8 +59,7 @@ impl House {
         let Event::Created(facts) = &mut group.events[0] else { panic!("no creation") };
         (facts.cinema, facts.hall, facts.movie, facts.starts_at) =
             (self.cinema, self.hall, self.movie, starts_at);
-        let ends_at = facts.ends_at(starts_at);
-        booking::book(&self.test.app, id, self.hall, starts_at, ends_at).await.unwrap();
+        booking::book(&self.test.app, id, Occupancy::of_new(facts)).await.unwrap();
         owned_by(&self.test.app.engine, id, "eu", 1);
         self.test.app.engine.leaders.create(id, group).await.unwrap();
         id
@@ -80,7 +78,7 @@ impl House {
     }
 
     /// Corrects all shows, and waits until the read models follow.
-    async fn correct(&self) {
+    pub(super) async fn correct(&self) {
         let corrector = Corrector::new(self.test.app.clone());
         for _ in 0..2 {
             corrector.pass().await.unwrap();
@@ -88,7 +86,7 @@ impl House {
         }
     }
 
-    async fn read(&self, show: ShowId) -> Value {
+    pub(super) async fn read(&self, show: ShowId) -> Value {
         self.test.get(&format!("/v1/shows/{show}")).await.body
     }
 
@@ -121,14 +119,13 @@ async fn lost_bookings_follow_from_the_shows_even_if_these_overlap() {
     // As in a backup from before the second show was planned and the first one was rescheduled.
     let client = app.pool.get().await.unwrap();
     client.execute("DELETE FROM hall_bookings", &[]).await.unwrap();
-    booking::book(app, first, house.hall, house.after(600), house.after(700)).await.unwrap();
+    booking::book(app, first, super::two_hours(house.hall, house.after(600))).await.unwrap();
 
     booking_recovery::rebuild(app, 1).await.unwrap();
     let book = async |minute: i64| {
-        let (start, end) = (house.after(minute), house.after(minute + 1));
-        booking::book(app, ShowId::new(app.region()), house.hall, start, end)
-            .await
-            .map_err(|problem| problem.code)
+        let wanted =
+            Occupancy { hall: house.hall, from: house.after(minute), until: house.after(minute + 1) };
+        booking::book(app, ShowId::new(app.region()), wanted).await.map_err(|problem| problem.code)
     };
     assert_eq!(book(10).await, Err("hall-busy"), "{first}");
     assert_eq!(book(250).await, Err("hall-busy"), "{second}");
@@ -185,19 +182,19 @@ async fn shows_that_no_longer_fit_their_hall_are_listed_until_one_is_rescheduled
     let conflicts = house.conflicts().await;
     let [conflict] = &conflicts[..] else { panic!("{conflicts:?}") };
     assert_eq!((&conflict["first"]["id"], &conflict["second"]["id"]), (&json!(first), &json!(second)));
-    assert_eq!((&conflict["hall_name"], &conflict["overlap_min"]), (&json!("1"), &json!(25)));
+    assert_eq!((&conflict["hall_name"], &conflict["overlap_min"]), (&json!("Hall 1"), &json!(25)));
 
     // The hall is booked for the longer film as soon as the other show has made room.
-    let hour = SignedDuration::from_hours(1);
     let third = ShowId::new(house.test.app.region());
     let path = format!("/v1/shows/{second}");
     let moved = house.test.write("PATCH", &path, json!({"starts_at": house.after(600)})).await;
     assert_eq!(moved.status, 200, "{}", moved.body);
     house.correct().await;
     assert_eq!(house.conflicts().await, Vec::<Value>::new());
-    let end = house.after(130) + TURNAROUND;
+    let end = house.after(150);
     let minute = SignedDuration::from_mins(1);
-    let book = async |at: Timestamp| booking::book(&house.test.app, third, house.hall, at, at + hour).await;
+    let book =
+        async |at: Timestamp| booking::book(&house.test.app, third, super::two_hours(house.hall, at)).await;
     assert_eq!(book(end - minute).await.unwrap_err().code, "hall-busy");
     book(end).await.unwrap();
 

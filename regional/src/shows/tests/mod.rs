@@ -2,6 +2,7 @@
 //! have no free seats.
 
 mod corrections;
+mod details;
 mod list;
 
 use std::net::SocketAddr;
@@ -18,7 +19,7 @@ use serde_json::json;
 use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
-use super::{PERMISSIONS, booking, rendered_maps};
+use super::{Occupancy, PERMISSIONS, booking, rendered_maps};
 use crate::app::App;
 use crate::testing::box_office::BoxOffice;
 use crate::testing::process;
@@ -129,6 +130,10 @@ async fn the_fast_path_and_the_router_return_the_same_seat_map() {
     assert!(ready("", &[]).await.is_none(), "this process no longer leads the show");
 }
 
+fn two_hours(hall: HallId, from: jiff::Timestamp) -> Occupancy {
+    Occupancy { hall, from, until: from + SignedDuration::from_hours(2) }
+}
+
 /// Many concurrent bookings of one hall at overlapping times. Without the lock nearly every round of this test ended
 /// in a deadlock, which Postgres resolved by failing one request.
 #[tokio::test(flavor = "multi_thread")]
@@ -142,9 +147,7 @@ async fn one_of_many_concurrent_hall_bookings_succeeds_and_the_others_get_the_re
         for minute in 0..8 {
             let (app, show) = (app.clone(), ShowId::new(&region));
             let starts = at + SignedDuration::from_mins(minute);
-            sent.spawn(async move {
-                booking::book(&app, show, hall, starts, starts + SignedDuration::from_hours(2)).await
-            });
+            sent.spawn(async move { booking::book(&app, show, two_hours(hall, starts)).await });
         }
         let answers = sent.join_all().await;
         assert_eq!(answers.iter().filter(|answer| answer.is_ok()).count(), 1, "{answers:?}");
@@ -161,7 +164,7 @@ async fn a_show_does_not_conflict_with_itself() {
     let (hall, show) = (HallId::new(app.region()), ShowId::new(app.region()));
     let at = common::clock::now();
     for starts in [at, at, at + SignedDuration::from_mins(30)] {
-        booking::book(&app, show, hall, starts, starts + SignedDuration::from_hours(2)).await.unwrap();
+        booking::book(&app, show, two_hours(hall, starts)).await.unwrap();
     }
     let bookings = "SELECT count(*) FROM hall_bookings WHERE show_id = $1";
     let count = async || {
@@ -170,6 +173,13 @@ async fn a_show_does_not_conflict_with_itself() {
     assert_eq!(count().await, 2);
     booking::delete_other_bookings(&app, show, at).await;
     assert_eq!(count().await, 1);
+    // The same time in another hall.
+    let moved = two_hours(HallId::new(app.region()), at);
+    booking::book(&app, show, moved).await.unwrap();
+    booking::keep_only(&app, show, moved).await;
+    let other = ShowId::new(app.region());
+    assert_eq!(booking::require_free(&app, other, moved).await.unwrap_err().code, "hall-busy");
+    booking::require_free(&app, other, two_hours(hall, at)).await.unwrap();
     booking::free(&app, show).await;
     assert_eq!(count().await, 0);
 }

@@ -90,21 +90,8 @@ pub async fn serve_naive(config: Config, stop: CancellationToken) -> anyhow::Res
 
 async fn briefs(pool: &Pool) -> anyhow::Result<HashMap<Uuid, ShowBrief>> {
     let rows = pool.get().await?.query("SELECT id, view FROM shows", &[]).await?;
-    let brief = |row: &tokio_postgres::Row| {
-        let view: serde_json::Value = row.get(1);
-        let text = |name: &str| view[name].as_str().unwrap_or_default().to_owned();
-        Some((
-            row.get(0),
-            ShowBrief {
-                title: text("title"),
-                cinema_id: text("cinema_id").parse().ok()?,
-                cinema_name: text("cinema_name"),
-                hall_name: text("hall_name"),
-                starts_at: text("starts_at").parse().ok()?,
-                starts_at_local: text("starts_at_local"),
-            },
-        ))
-    };
+    let brief =
+        |row: &tokio_postgres::Row| Some((row.get(0), serde_json::from_value::<ShowBrief>(row.get(1)).ok()?));
     Ok(rows.iter().filter_map(brief).collect())
 }
 

@@ -22,7 +22,8 @@ pub struct Picture {
     pub canceled: bool,
     pub starts_at: Timestamp,
     pub on_sale_at: Option<Timestamp>,
-    pub title: String,
+    pub film: ShowFilm,
+    pub details: ShowDetails,
     pub prices: Vec<PriceLine>,
     pub limit: Option<u32>,
 }
@@ -87,7 +88,8 @@ pub fn of_show(show: &Show) -> Picture {
         canceled: show.status == ShowStatus::Canceled,
         starts_at: show.starts_at,
         on_sale_at: show.on_sale_at,
-        title: show.plan.facts.title.clone(),
+        film: show.plan.facts.film(),
+        details: show.plan.facts.details.clone(),
         prices: show.plan.facts.prices.clone(),
         limit: show.plan.facts.rules.max_seats_per_customer,
     }
@@ -113,7 +115,8 @@ pub fn of_model(slow: &Slow) -> Picture {
         canceled: slow.canceled,
         starts_at: slow.starts_at,
         on_sale_at: slow.on_sale_at,
-        title: slow.facts.title.clone(),
+        film: slow.facts.film(),
+        details: slow.facts.details.clone(),
         prices: slow.facts.prices.clone(),
         limit: slow.facts.rules.max_seats_per_customer,
     }
@@ -124,7 +127,7 @@ pub fn whole(show: &Show) -> String {
     format!(
         "{:?}\n{:?}\n{:?}\n{:?}\n{:?}\n{:?}\n{:?}\n{:?}\n{:?}\n{:?}",
         (&show.plan.facts, &show.terms, &show.series),
-        (show.status, show.starts_at, show.on_sale_at, show.seq, show.last_at),
+        (show.status, show.starts_at, show.on_sale_at, show.revision, show.seq, show.last_at),
         (&show.seats, &show.more_categories),
         show.reservations,
         show.payments,

@@ -5,6 +5,7 @@ mod cancel;
 mod cash;
 mod lines;
 mod orders;
+mod programme;
 mod refunds;
 mod taxes;
 mod terms;
@@ -341,7 +342,9 @@ impl Slow {
             Command::Reserve(reserve) => {
                 self.against_reserving(reserve, is_staff(request, self), now, &mut reasons)
             }
-            Command::ChangeSeats(change) => self.against_changing(change, now, &mut reasons),
+            Command::ChangeSeats(change) => {
+                self.against_changing(change, is_staff(request, self), now, &mut reasons)
+            }
             Command::StartPayment(start) => {
                 let booking = self.against_touching(start.reservation, now, &mut reasons);
                 let is_cash = start.method == Method::Cash;
@@ -445,6 +448,7 @@ impl Slow {
             }
             Command::Book(_) => unreachable!("`gift_codes.rs` has its model"),
             Command::Store(_) => unreachable!("no show gets it"),
+            Command::ImportCards(_) | Command::ImportTickets { .. } => unreachable!("no story has imports"),
             Command::Voucher(command) => self.against_voucher(*command, now, &mut reasons),
             Command::ExpireDue => reasons.already = self.overdue(now).is_empty(),
             Command::Block { seats, .. } => {
@@ -480,7 +484,8 @@ impl Slow {
                 }
                 let terms = self.terms_after(change);
                 terms.iter().for_each(|terms| self.against_terms(terms, &mut reasons));
-                reasons.already = change.starts_at.is_none_or(|at| at == self.starts_at)
+                reasons.already = self.against_the_programme(change, &mut reasons)
+                    && change.starts_at.is_none_or(|at| at == self.starts_at)
                     && change.on_sale_at.is_none_or(|at| at == self.on_sale_at)
                     && terms == self.facts.terms
                     && change.prices.as_ref().is_none_or(|prices| *prices == self.facts.prices)
@@ -490,7 +495,7 @@ impl Slow {
             }
             Command::CorrectFacts(wanted) => {
                 let same = wanted.title.as_ref() == Some(&self.facts.title)
-                    && wanted.runtime_min == Some(self.facts.runtime_min)
+                    && (self.facts.has_own_runtime || wanted.runtime_min == Some(self.facts.runtime_min))
                     && wanted.time_zone.as_ref().is_none_or(|zone| *zone == self.facts.time_zone);
                 reasons.already = same || self.canceled || now >= self.starts_at;
             }
@@ -523,18 +528,6 @@ impl Slow {
             }
         }
         reasons
-    }
-
-    fn against_the_time(&self, now: Timestamp, reasons: &mut Reasons) {
-        if self.canceled {
-            reasons.refusals.push(Refusal::NotOnSale("the show is canceled"));
-        }
-        if self.on_sale_at.is_some_and(|at| now < at) {
-            reasons.refusals.push(Refusal::NotOnSale("the sale has not begun"));
-        }
-        if now >= self.starts_at {
-            reasons.refusals.push(Refusal::NotOnSale("the show has begun"));
-        }
     }
 
     fn against_naming(&self, names: &[String], reasons: &mut Reasons) {
@@ -683,7 +676,11 @@ impl Slow {
     }
 
     fn against_reserving(&self, reserve: &Reserve, by_staff: bool, now: Timestamp, reasons: &mut Reasons) {
-        self.against_the_time(now, reasons);
+        self.against_the_time(
+            if by_staff { SalesChannel::Counter } else { channel_of(reserve) },
+            now,
+            reasons,
+        );
         let count = match &reserve.selection {
             SeatSelection::Seats(wanted) => {
                 if self.against_seats(wanted, None, reasons).is_some() {
@@ -765,9 +762,13 @@ impl Slow {
         Some(booking)
     }
 
-    fn against_changing(&self, change: &ChangeSeats, now: Timestamp, reasons: &mut Reasons) {
+    fn against_changing(&self, change: &ChangeSeats, by_staff: bool, now: Timestamp, reasons: &mut Reasons) {
         let Some(booking) = self.against_touching(change.reservation, now, reasons) else { return };
-        self.against_the_time(now, reasons);
+        self.against_the_time(
+            if by_staff { SalesChannel::Counter } else { booking.extras.channel },
+            now,
+            reasons,
+        );
         let own = Some(change.reservation);
         let Some(lines) = self.against_seats(&change.seats, own, reasons) else { return };
         if lines == booking.seats {
@@ -853,7 +854,7 @@ impl Slow {
     }
 
     fn against_moving_as_customer(&self, moving: &MoveSeats, now: Timestamp, reasons: &mut Reasons) {
-        self.against_the_time(now, reasons);
+        self.against_the_time(SalesChannel::Online, now, reasons);
         let booking = &self.bookings[&moving.reservation];
         let mut refuse = |why: &'static str| reasons.refusals.push(Refusal::WrongState(why));
         if now + SignedDuration::from_mins(60) > self.starts_at {
@@ -1162,6 +1163,7 @@ impl Slow {
             Command::HandOutItems { reservation } => self.booking(*reservation).extras.is_handed_out = true,
             Command::Book(_) => unreachable!("`gift_codes.rs` has its model"),
             Command::Store(_) => unreachable!("no show gets it"),
+            Command::ImportCards(_) | Command::ImportTickets { .. } => unreachable!("no story has imports"),
             Command::Voucher(command) => self.uses_voucher(*command, now),
             Command::ExpireDue => {
                 for id in self.overdue(now) {
@@ -1193,6 +1195,7 @@ impl Slow {
                 }
                 self.starts_at = change.starts_at.unwrap_or(self.starts_at);
                 self.on_sale_at = change.on_sale_at.unwrap_or(self.on_sale_at);
+                self.facts = self.programme_after(change);
                 self.facts.terms = self.terms_after(change);
                 if let Some(prices) = &change.prices {
                     self.facts.prices.clone_from(prices);
@@ -1202,7 +1205,9 @@ impl Slow {
             }
             Command::CorrectFacts(wanted) => {
                 self.facts.title = wanted.title.clone().ok_or("no title")?;
-                self.facts.runtime_min = wanted.runtime_min.ok_or("no runtime")?;
+                if !self.facts.has_own_runtime {
+                    self.facts.runtime_min = wanted.runtime_min.ok_or("no runtime")?;
+                }
                 if let Some(zone) = wanted.time_zone.clone().filter(|zone| *zone != self.facts.time_zone) {
                     self.changes_the_time();
                     self.facts.time_zone = zone;

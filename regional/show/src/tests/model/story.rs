@@ -160,6 +160,11 @@ pub enum Step {
     },
     /// Sets or removes the show's own rate for tickets.
     TicketTax(Option<Taxes>),
+    /// Changes one of the show's details, its length or its film.
+    Programme {
+        what: u8,
+        minutes: i16,
+    },
     CorrectFacts {
         film: u8,
     },
@@ -288,6 +293,7 @@ fn step() -> BoxedStrategy<Step> {
             .prop_map(|(tariff, limit)| Step::Terms { tariff, limit }),
         1 => prop_oneof![prop::option::of(taxes()).prop_map(Step::TicketTax), Just(Step::Upgrade)],
         1 => (0..5_u8).prop_map(|film| Step::CorrectFacts { film }),
+        2 => (0..10_u8, -200..200_i16).prop_map(|(what, minutes)| Step::Programme { what, minutes }),
         8 => (which(), 0..3_u8, prop::collection::vec(0..22_u8, 0..3), any::<bool>(), any::<bool>())
             .prop_map(|(which, count, to, blocks_old, staff)| Step::MoveSeats { which, count, to, blocks_old, staff }),
         2 => (which(), prop::option::of(0..3_u8)).prop_map(|(which, contact)| Step::Confirm { which, contact }),
@@ -296,6 +302,26 @@ fn step() -> BoxedStrategy<Step> {
         12 => prop_oneof![8 => 1..350_u32, 2 => 350..4_000_u32, 1 => 4_000..40_000_u32]
             .prop_map(|secs| Step::Pass { secs }),
     ].boxed()
+}
+
+fn programme(what: u8, minutes: i16) -> ChangeShow {
+    let mut change = ChangeShow::default();
+    let (details, end) = (&mut change.details, Some(minutes));
+    match what {
+        0 => details.advertising_min = Some(minutes.unsigned_abs() / 2),
+        1 => details.sale_ends_min = Some(SaleEnds { online: end, ..SaleEnds::default() }),
+        2 => details.sale_ends_min = Some(SaleEnds { online: None, counter: end, partner: Some(-minutes) }),
+        3 => change.own_runtime_min = Some(i32::from(minutes).abs() + 1),
+        4 | 5 => {
+            let (movie, title) = (types::MovieId(uuid::Uuid::from_u128(what.into())), format!("Film {what}"));
+            let film = ShowFilm { movie, title, runtime_min: 95, has_own_runtime: false, age_rating: None };
+            change.film = Some(Box::new(film));
+        }
+        6 => details.visibility = Some(Visibility::Draft),
+        7 => details.visibility = Some(Visibility::Private),
+        _ => details.visibility = Some(Visibility::Public),
+    }
+    change
 }
 
 fn names(seats: &[u8]) -> Vec<String> {
@@ -537,6 +563,7 @@ impl Step {
                 },
                 ..ChangeShow::default()
             }),
+            Self::Programme { what, minutes } => Command::ChangeShow(programme(*what, *minutes)),
             Self::CorrectFacts { film } => Command::CorrectFacts(CorrectableFacts {
                 title: Some(format!("Film {film}")),
                 runtime_min: Some(90 + i32::from(*film)),
