@@ -105,3 +105,20 @@ walk('the pictures of the staff pages', async () => {
   await page.keyboard.press('Enter');
   await picture(page, 'door', page.getByText('Welcome'));
 });
+
+walk('the pictures of a distributor’s schedule and the shop', async () => {
+  const { cinema, show } = await emptyDemoShow();
+  const { distributor } = await get<{ distributor?: string }>(`/v1/movies/${show.movie_id}`);
+  const page = await visitAs('admin', '/staff/reports', { ...DESK, viewport: { width: 1000, height: 800 } });
+  await workAt(page, cinema);
+  await page.getByRole('button', { name: 'Add a distributor' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('Distributor').fill(distributor ?? 'Lantern Pictures');
+  await dialog.getByLabel('Email addresses').fill('returns@example.org');
+  await picture(page, 'returns', dialog.getByText('in the four weeks before and after today'));
+
+  await page.goto('/staff/shop');
+  await page.getByLabel('Name of the shop').fill('Northern Lights');
+  await page.getByLabel('Colour', { exact: true }).fill('#0b4f3a');
+  await picture(page, 'shop', page.locator('.previews'));
+});
