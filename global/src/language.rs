@@ -49,6 +49,7 @@ pub struct Texts {
     pub date: String,
     pub verify: TokenMail,
     pub reset: TokenMail,
+    pub invitation: TokenMail,
     pub password_changed: Mail,
     pub address_changed: Mail,
     pub second_factor_changed: Mail,

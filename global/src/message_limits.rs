@@ -28,6 +28,10 @@ pub enum Channel {
     OrderMail,
     /// Mails with new links to tickets.
     LinksMail,
+    /// Invitations to a team.
+    InvitationMail,
+    /// Mails with which a manager tries the set-up.
+    TestMail,
     Sms,
 }
 
@@ -56,13 +60,15 @@ impl Channel {
             Self::FreeOrderMail => "free_order",
             Self::OrderMail => "order",
             Self::LinksMail => "links",
+            Self::InvitationMail => "invitation",
+            Self::TestMail => "test",
             Self::Sms => "sms",
         }
     }
 
     fn limits(self) -> Limits {
         match self {
-            Self::VerifyMail | Self::ResetMail | Self::LinksMail => Limits {
+            Self::TestMail | Self::VerifyMail | Self::ResetMail | Self::LinksMail => Limits {
                 recipient: allowance(5, 600.0),
                 account: allowance(10, 600.0),
                 network: allowance(60, 60.0),
@@ -78,6 +84,12 @@ impl Channel {
                 recipient: allowance(5, 600.0),
                 account: allowance(30, 60.0),
                 network: allowance(100, 20.0),
+            },
+            // A new cinema invites its whole staff at once.
+            Self::InvitationMail => Limits {
+                recipient: allowance(5, 3600.0),
+                account: allowance(50, 300.0),
+                network: allowance(100, 120.0),
             },
             Self::Sms => Limits {
                 recipient: allowance(4, 3600.0),
@@ -224,6 +236,7 @@ fn too_many(channel: Channel, pause: Duration) -> Problem {
         | Channel::ResetMail
         | Channel::OrderMail
         | Channel::LinksMail
+        | Channel::InvitationMail
         | Channel::FreeOrderMail => "too many mails were requested; wait before you request another",
     };
     let mut problem = Problem::new(StatusCode::TOO_MANY_REQUESTS, "too-many-messages", detail);

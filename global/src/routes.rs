@@ -16,7 +16,9 @@ use crate::accounts::{
     api_keys, auth, email, guests, me, password, phone, recover, second_factor, sessions, token, users,
 };
 use crate::app::App;
-use crate::companies::{handlers as companies, shop, team};
+use crate::companies::invitations::{accept as invited, manage as invitations};
+use crate::companies::{handlers as companies, membership, shop, team};
+use crate::mail::trial;
 use crate::movies::{handlers as movies, import};
 use crate::policy::handlers as policies;
 use crate::{audit, jwks};
@@ -39,6 +41,9 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/auth/password/reset", Public),
     ("POST", "/v1/auth/email/verify", Public),
     ("POST", "/v1/auth/email/resend", SignedIn),
+    ("POST", "/v1/auth/invitations/read", Public),
+    ("POST", "/v1/auth/invitations/accept", SignedIn),
+    ("POST", "/v1/auth/invitations/sign-up", Public),
     ("GET", "/v1/auth/api-keys", Role("api_key", "read")),
     ("POST", "/v1/auth/api-keys", Role("api_key", "write")),
     ("DELETE", "/v1/auth/api-keys/{id}", Role("api_key", "write")),
@@ -52,6 +57,8 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/me/second-factor/confirm", SignedIn),
     ("POST", "/v1/me/second-factor/recovery-codes", SignedIn),
     ("POST", "/v1/me/second-factor/disable", SignedIn),
+    ("GET", "/v1/me/teams", SignedIn),
+    ("DELETE", "/v1/me/teams/{id}", SignedIn),
     ("GET", "/v1/users", Role("user", "read")),
     ("GET", "/v1/users/{id}", Role("user", "read")),
     ("POST", "/v1/users/{id}/disable", Role("user", "disable")),
@@ -66,14 +73,19 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/companies/{id}/shop", Public),
     ("PUT", "/v1/companies/{id}/shop", Role("company", "write")),
     ("GET", "/v1/companies/{id}/team", Role("team", "read")),
-    ("POST", "/v1/companies/{id}/team", Role("team", "write")),
     ("PUT", "/v1/companies/{id}/team/{user}", Role("team", "write")),
     ("DELETE", "/v1/companies/{id}/team/{user}", Role("team", "write")),
     ("POST", "/v1/companies/{id}/team/{user}/second-factor/reset", Role("team", "write")),
+    ("GET", "/v1/mail", SignedIn),
+    ("POST", "/v1/mail/test", SignedIn),
+    ("GET", "/v1/companies/{id}/invitations", Role("team", "read")),
+    ("POST", "/v1/companies/{id}/invitations", Role("team", "write")),
+    ("POST", "/v1/companies/{id}/invitations/{invitation}/resend", Role("team", "write")),
+    ("DELETE", "/v1/companies/{id}/invitations/{invitation}", Role("team", "write")),
     ("GET", "/v1/policies", Role("policy", "read")),
     ("POST", "/v1/policies", Role("policy", "write")),
     ("DELETE", "/v1/policies", Role("policy", "write")),
-    ("GET", "/v1/audit", Role("audit", "read")),
+    ("GET", "/v1/audit", RoleInBody("audit", "read")),
     ("POST", "/v1/movies", Role("movie", "write")),
     ("POST", "/v1/movies/import", Role("movie", "write")),
     ("PATCH", "/v1/movies/{id}", Role("movie", "write")),
@@ -119,11 +131,21 @@ fn documented() -> OpenApiRouter<App> {
         .routes(routes!(companies::get, companies::update))
         .routes(routes!(shop::brand))
         .routes(routes!(shop::get, shop::replace))
-        .routes(routes!(team::list, team::add))
+        .routes(routes!(team::list))
         .routes(routes!(team::set_roles, team::remove))
         .routes(routes!(team::reset_second_factor))
+        .routes(routes!(invitations::list, invitations::create))
+        .routes(routes!(invitations::resend))
+        .routes(routes!(invitations::withdraw))
+        .routes(routes!(invited::read))
+        .routes(routes!(invited::accept))
+        .routes(routes!(invited::sign_up))
+        .routes(routes!(membership::list))
+        .routes(routes!(membership::leave))
         .routes(routes!(policies::list, policies::add, policies::remove))
         .routes(routes!(audit::handlers::list))
+        .routes(routes!(trial::read))
+        .routes(routes!(trial::send))
         .routes(routes!(jwks::jwks))
         .routes(routes!(movies::create))
         .routes(routes!(movies::update, movies::delete))

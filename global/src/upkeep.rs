@@ -7,6 +7,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::accounts::{self, guests, sessions};
 use crate::app::App;
+use crate::companies::invitations;
 use crate::feed;
 use crate::mail::{outbox, tokens};
 use crate::sms::codes;
@@ -25,10 +26,11 @@ async fn round(app: &App) -> anyhow::Result<()> {
     let sessions = sessions::purge(&db).await?;
     let mails = outbox::purge(&db).await? + tokens::purge(&db).await? + codes::purge(&db).await?;
     let attempts = throttle::purge(&db).await? + message_limits::purge(&db).await?;
+    let invitations = invitations::store::purge(&db).await?;
     accounts::store::fill_search_keys(&db).await?;
     accounts::login_keys::fill(&db).await?;
-    if revocations + sessions + mails + attempts > 0 {
-        tracing::debug!(revocations, sessions, mails, attempts, "deleted expired rows");
+    if revocations + sessions + mails + attempts + invitations > 0 {
+        tracing::debug!(revocations, sessions, mails, attempts, invitations, "deleted expired rows");
     }
     drop(db);
     let guests = guests::erase_unused(app).await?;

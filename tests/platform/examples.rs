@@ -247,7 +247,16 @@ async fn manage_team(examples: &mut Examples, world: &World, admin: &Client) {
     examples.send(&owner.client, "update_company", &company, &[]).await;
     examples.send(&owner.client, "replace_shop", &company, &[]).await;
     let mut person = world.customer(REGION).await;
-    examples.send(&owner.client, "add_team_member", &company, &[("login", &person.username)]).await;
+    let anonymous = world.gateway(REGION);
+    examples.send(&owner.client, "create_invitation", &company, &[]).await;
+    let token = token_mailed_to(world, "kim@example.org", "invitation").await;
+    for name in ["read_invitation", "sign_up_by_invitation"] {
+        examples.send(&anonymous, name, "", &[("token", &token)]).await;
+    }
+    let email = text(&person.client.get("/v1/me").await.ok(200), "email");
+    examples.send(&owner.client, "create_invitation", &company, &[("email", &email)]).await;
+    let token = token_mailed_to(world, &email, "invitation").await;
+    examples.send(&person.client, "accept_invitation", "", &[("token", &token)]).await;
     let ids = format!("{company}/{}", person.id);
     examples.send(&owner.client, "set_team_roles", &ids, &[]).await;
     person.client = world.sign_in(REGION, &person.username, &person.password).await;
@@ -308,11 +317,15 @@ fn signed_in(anonymous: &Client, tokens: &Value) -> Client {
 
 /// The token in the link to this page, from a mail to the address of the examples.
 async fn mailed_token(world: &World, page: &str) -> String {
+    token_mailed_to(world, "ann@example.org", page).await
+}
+
+async fn token_mailed_to(world: &World, address: &str, page: &str) -> String {
     from_messages(world, "mail", |mail| {
         let mail = mail.replace("\r\n", "\n").replace("=\n", "").replace("=3D", "=");
         let link = mail.lines().find(|line| line.contains(&format!("/account/{page}")))?;
         let token = link.split_once("token=")?.1;
-        mail.contains("To: ann@example.org\n").then(|| token.to_owned())
+        mail.contains(&format!("To: {address}\n")).then(|| token.to_owned())
     })
     .await
 }

@@ -239,6 +239,8 @@ async fn fill_ids(
         }
         (_, p) if p.starts_with("/v1/shifts/") => fixtures.shift.clone(),
         (_, p) if p.starts_with("/v1/companies/") => fixtures.company.clone(),
+        // Nobody is in this team, so nobody loses the role of a column.
+        (_, p) if p.starts_with("/v1/me/teams/") => common::CompanyId::new().to_string(),
         (_, p) if p.starts_with("/v1/halls/") => fixtures.show.hall.clone(),
         (_, p) if p.starts_with("/v1/cinemas/") => fixtures.show.cinema.clone(),
         (_, p) if p.starts_with("/v1/movies/") => fixtures.show.movie.clone(),

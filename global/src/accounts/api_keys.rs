@@ -195,19 +195,55 @@ pub struct ApiKeysQuery {
     pub cursor: Option<String>,
 }
 
-/// List the API keys that are not revoked, newest first.
+/// Only an `active` key gets access tokens. `suspended`: its creator is disabled or deleted, or has the rights of none of its
+/// roles any more. It works again if they return.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, utoipa::ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum ApiKeyStatus {
+    Active,
+    Expired,
+    Suspended,
+}
+
+/// An API key, and whether it still works.
+#[derive(Serialize, utoipa::ToSchema)]
+pub struct ListedApiKey {
+    #[serde(flatten)]
+    pub api_key: ApiKey,
+    pub status: ApiKeyStatus,
+    /// Those of `roles` that its tokens get now.
+    pub roles_in_force: Vec<RoleGrant>,
+}
+
+/// List the API keys that are not revoked, newest first, also those that have stopped working.
 #[utoipa::path(get, path = "/v1/auth/api-keys", tag = "auth", operation_id = "list_api_keys", params(ApiKeysQuery),
-    responses((status = 200, description = "The keys, without their secrets", body = Page<ApiKey>)))]
-pub async fn list(State(app): State<App>, Query(query): Query<ApiKeysQuery>) -> Result<Json<Page<ApiKey>>> {
+    responses((status = 200, description = "The keys, without their secrets", body = Page<ListedApiKey>)))]
+pub async fn list(
+    State(app): State<App>,
+    Query(query): Query<ApiKeysQuery>,
+) -> Result<Json<Page<ListedApiKey>>> {
     let paging = Paging { limit: query.limit, cursor: query.cursor };
     let limit = paging.limit()?;
     let before = parse_cursor::<UserId>(&paging)?.map(|id| id.0);
     let sql = format!(
-        "SELECT {COLUMNS} FROM api_keys WHERE revoked_at IS NULL AND ($1::uuid IS NULL OR id < $1)
-         ORDER BY id DESC LIMIT $2"
+        "SELECT {COLUMNS}, coalesce(expires_at <= now(), false) AS has_expired FROM api_keys
+         WHERE revoked_at IS NULL AND ($1::uuid IS NULL OR id < $1) ORDER BY id DESC LIMIT $2"
     );
-    let rows = db::rows(&app.db().await?, &sql, &[&before, &(limit + 1)]).await?;
-    Ok(Json(Page::of(rows.iter().map(from_row).collect(), limit, |key: &ApiKey| key.id.to_string())))
+    let db = app.db().await?;
+    let rows = db::rows(&db, &sql, &[&before, &(limit + 1)]).await?;
+    let rules = load(&db).await?;
+    let (policy, mut keys) = (rules.compile(0).await?, Vec::new());
+    for row in &rows {
+        let api_key = from_row(row);
+        let (status, roles_in_force) = match key_rights::under(&app, &db, &rules, &policy, api_key.id).await?
+        {
+            Some(rights) => (ApiKeyStatus::Active, rights.roles),
+            None if row.get("has_expired") => (ApiKeyStatus::Expired, Vec::new()),
+            None => (ApiKeyStatus::Suspended, Vec::new()),
+        };
+        keys.push(ListedApiKey { api_key, status, roles_in_force });
+    }
+    Ok(Json(Page::of(keys, limit, |key: &ListedApiKey| key.api_key.id.to_string())))
 }
 
 /// Revoke an API key, and the keys that were created with it. Their access tokens become invalid everywhere within seconds.

@@ -2,7 +2,7 @@
 //!
 //! Invariant: a stored grant for a cinema names its company, and none is stored before every process can read it in a token.
 
-use common::authz::{Authorized, RoleGrant};
+use common::authz::RoleGrant;
 use common::{CompanyId, FieldError, Problem, RegionName, UserId};
 use deadpool_postgres::{GenericClient, Transaction};
 use serde_json::json;
@@ -143,7 +143,7 @@ pub fn lost_scopes(roles: &[RoleGrant], present: &[RoleGrant]) -> Vec<FieldError
 pub async fn commit(
     app: &App,
     tx: Transaction<'_>,
-    caller: &Authorized,
+    actor: UserId,
     client: &Client,
     rules: &Rules,
     before: &User,
@@ -153,8 +153,9 @@ pub async fn commit(
     let had_admin = has_admin(&tx, &policy).await?;
     let token_version = store::set_roles(&tx, id, roles).await?;
     let after = store::find(&tx, id).await?.ok_or_else(|| Problem::not_found("user"))?.user;
+    companies::team::record_changes(&tx, actor, client, before, &after).await?;
     let entry = audit::Entry {
-        actor: Some(caller.actor()?.user()),
+        actor: Some(actor),
         action: "user.roles",
         target: id.to_string(),
         before: Some(json!({ "roles": before.roles })),

@@ -31,7 +31,8 @@ pub async fn of(app: &App, db: &impl GenericClient, key: UserId) -> Result<Optio
     under(app, db, &rules, &rules.compile(0).await?, key).await
 }
 
-async fn under(
+/// As [`of`], for a caller that checks many keys. `policy` is compiled from `rules`.
+pub async fn under(
     app: &App,
     db: &impl GenericClient,
     rules: &Rules,

@@ -177,7 +177,8 @@ pub async fn set_roles(
     for grant in roles.iter().filter(|grant| !before.roles.contains(grant)) {
         require_grantable(&authorized, &app.config.regions, &rules, grant)?;
     }
-    let (after, position) = grants::commit(&app, tx, &authorized, &client, &rules, &before, &roles).await?;
+    let actor = authorized.actor()?.user();
+    let (after, position) = grants::commit(&app, tx, actor, &client, &rules, &before, &roles).await?;
     drop(db);
     app.feed.publish(position).await;
     Ok(with_etag(StatusCode::OK, after.version, &after))

@@ -3,12 +3,14 @@
 //! append-only. `before` and `after` contain no personal data.
 
 pub mod handlers;
+mod names;
+mod reach;
 pub mod regions;
 
 use std::str::FromStr;
 
 use common::http::Paging;
-use common::{AuditId, Problem, UserId};
+use common::{AuditId, CompanyId, Problem, UserId};
 use deadpool_postgres::GenericClient;
 use serde_json::Value;
 
@@ -27,11 +29,24 @@ pub struct Entry<'a> {
     pub address: &'a str,
 }
 
+/// Writes a line that only readers of the whole log see.
 pub async fn write(db: &impl GenericClient, entry: Entry<'_>) -> Result<()> {
+    insert(db, AuditId::new(), entry).await
+}
+
+/// Writes a line that the company's owners see too, so it must contain nothing of other companies.
+pub async fn write_for(db: &impl GenericClient, company: CompanyId, entry: Entry<'_>) -> Result<()> {
+    let id = AuditId::new();
+    insert(db, id, entry).await?;
+    db::run(db, "INSERT INTO audit_places (line_id, company_id) VALUES ($1, $2)", &[&id.0, &company.0])
+        .await?;
+    Ok(())
+}
+
+async fn insert(db: &impl GenericClient, AuditId(id): AuditId, entry: Entry<'_>) -> Result<()> {
     let sql = "INSERT INTO audit (id, actor, action, target, before, after, address)
                VALUES ($1, $2, $3, $4, $5, $6, $7)";
     let actor = entry.actor.map(|a| a.0);
-    let id = AuditId::new().0;
     let params: &db::Params<'_> =
         &[&id, &actor, &entry.action, &entry.target, &entry.before, &entry.after, &entry.address];
     db::run(db, sql, params).await?;

@@ -5,8 +5,8 @@
 use common::proto::audit::audit_log_server::AuditLog;
 use common::proto::audit::{Line, TellReply, TellRequest};
 use common::tls::Tls;
-use common::{AuditId, RegionName, UserId};
-use deadpool_postgres::Pool;
+use common::{AuditId, CinemaId, CompanyId, RegionName, UserId};
+use deadpool_postgres::{GenericClient, Pool};
 use jiff::Timestamp;
 use serde_json::Value;
 use tonic::{Request, Response, Status};
@@ -71,6 +71,8 @@ struct RegionLine {
     after: Option<Value>,
     address: String,
     region: RegionName,
+    /// The cinema, its company, and the names of what the line is about.
+    place: Option<(CinemaId, CompanyId, Option<Value>)>,
 }
 
 impl RegionLine {
@@ -83,7 +85,13 @@ impl RegionLine {
             return None;
         }
         let actor = if line.actor.is_empty() { None } else { Some(line.actor.parse().ok()?) };
+        let place = if line.cinema_id.is_empty() {
+            None
+        } else {
+            Some((line.cinema_id.parse().ok()?, line.company_id.parse().ok()?, optional(&line.about)?))
+        };
         Some(Self {
+            place,
             id: line.id.parse().ok()?,
             at: Timestamp::from_microsecond(line.at_micros).ok()?,
             actor,
@@ -130,7 +138,23 @@ async fn write(pool: &Pool, lines: &[RegionLine]) -> Result<usize> {
         &[&ids, &at, &actors, &actions, &targets, &before, &after, &addresses, &regions];
     let client = pool.get().await?;
     let new = db::run(&client, sql, params).await?;
+    write_places(&client, lines).await?;
     Ok(usize::try_from(new).unwrap_or(0))
+}
+
+/// Also for known lines, whose first sender may not have had their cinema. If this fails, the region sends them again.
+async fn write_places(db: &impl GenericClient, lines: &[RegionLine]) -> Result<()> {
+    let sql = "INSERT INTO audit_places (line_id, cinema_id, company_id, about)
+               SELECT * FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::jsonb[]) ORDER BY 1
+               ON CONFLICT (line_id) DO NOTHING";
+    let placed = || lines.iter().filter_map(|line| Some((line.id, line.place.as_ref()?)));
+    let (ids, about): (Vec<_>, Vec<_>) = placed().map(|(id, (.., about))| (id.0, about.as_ref())).unzip();
+    let (cinemas, companies): (Vec<_>, Vec<_>) =
+        placed().map(|(_, (cinema, company, _))| (cinema.0, company.0)).unzip();
+    if !ids.is_empty() {
+        db::run(db, sql, &[&ids, &cinemas, &companies, &about]).await?;
+    }
+    Ok(())
 }
 
 #[cfg(test)]
@@ -148,6 +172,7 @@ mod tests {
             after: r#"{"status":"canceled"}"#.into(),
             address: "203.0.113.9".into(),
             region: "eu".into(),
+            ..Line::default()
         }
     }
 
@@ -173,6 +198,7 @@ mod tests {
             Line { target: long, ..line() },
             Line { before: "{".into(), ..line() },
             Line { address: "somewhere".into(), ..line() },
+            Line { cinema_id: "rex".into(), ..line() },
             Line { region: "E U".into(), ..line() },
         ] {
             assert!(RegionLine::parse(bad.clone()).is_none(), "{bad:?}");

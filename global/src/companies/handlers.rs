@@ -106,7 +106,8 @@ pub struct NewCompany {
 #[utoipa::path(post, path = "/v1/companies", tag = "accounts", operation_id = "create_company",
     request_body = NewCompany,
     responses(
-        (status = 201, description = "The company", body = Company),
+        (status = 201, description = "The company", body = Company,
+            headers(("ETag" = String, description = "For `If-Match`"))),
         (status = 409, description = "`too-many-companies`", body = ProblemDetails,
             content_type = "application/problem+json")))]
 pub async fn create(
@@ -135,7 +136,7 @@ pub async fn create(
         after: Some(facts.for_audit(&Facts::default())),
         address: &client.address,
     };
-    audit::write(&tx, entry).await?;
+    audit::write_for(&tx, company.id, entry).await?;
     tx.commit().await?;
     drop(db);
     app.feed.publish(position).await;
@@ -193,7 +194,8 @@ impl ChangeCompany {
         ("If-Match" = Option<String>, Header, description = "Only if the company is still at this `ETag`")),
     request_body = ChangeCompany,
     responses(
-        (status = 200, description = "The company as it is now", body = Company),
+        (status = 200, description = "The company as it is now", body = Company,
+            headers(("ETag" = String, description = "For `If-Match`"))),
         (status = 409, description = "`no-second-factor`: requiring one would suspend the caller's own roles",
             body = ProblemDetails, content_type = "application/problem+json"),
         (status = 412, description = "`precondition-failed`", body = ProblemDetails,
@@ -236,7 +238,7 @@ pub async fn update(
         after: Some(facts.for_audit(&before.facts)),
         address: &client.address,
     };
-    audit::write(&tx, entry).await?;
+    audit::write_for(&tx, id, entry).await?;
     tx.commit().await?;
     drop(db);
     app.feed.publish(position).await;

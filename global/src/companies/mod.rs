@@ -3,6 +3,8 @@
 //! Invariant: no company is ever deleted, and every change raises the version of the set that the feed sends.
 
 pub mod handlers;
+pub mod invitations;
+pub mod membership;
 pub mod problems;
 pub mod regions;
 pub mod shop;

@@ -6,8 +6,20 @@ pub const CODES: &[ProblemCode] = &[
     ProblemCode::new(
         "already-in-team",
         &[409],
-        "The account has a role in this company already.",
+        "A member of this company's team has the address.",
         "Change its roles with `PUT /v1/companies/{id}/team/{user}`.",
+    ),
+    ProblemCode::new(
+        "already-invited",
+        &[409],
+        "The company has an invitation for this address already, which may have expired.",
+        "Send that invitation again, or withdraw it to choose other roles.",
+    ),
+    ProblemCode::new(
+        "invitation-for-another-address",
+        &[409],
+        "The caller's account does not have the address that was invited, or is a guest.",
+        "Sign in with the account of that address, create it with the invitation, or ask for an invitation to your own.",
     ),
     ProblemCode::new(
         "last-owner",
@@ -26,5 +38,11 @@ pub const CODES: &[ProblemCode] = &[
         &[409],
         "The platform has 1,000 companies, which is the limit.",
         "Rename a company that is no longer used.",
+    ),
+    ProblemCode::new(
+        "too-many-invitations",
+        &[409],
+        "The company has 200 invitations that nobody has accepted, which is the limit.",
+        "Withdraw those that are no longer needed.",
     ),
 ];

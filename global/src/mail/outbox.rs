@@ -24,6 +24,8 @@ pub enum Kind {
     SecondFactorChanged,
     /// New links to the tickets of guests.
     GuestLinks,
+    /// An invitation to a company's team.
+    Invitation,
     /// A text message with the code that verifies its number.
     PhoneCode,
     /// A cinema's return to a distributor.
@@ -33,13 +35,14 @@ pub enum Kind {
 }
 
 impl Kind {
-    pub const ALL: [Self; 16] = [
+    pub const ALL: [Self; 17] = [
         Self::Verify,
         Self::Reset,
         Self::PasswordChanged,
         Self::AddressChanged,
         Self::SecondFactorChanged,
         Self::GuestLinks,
+        Self::Invitation,
         Self::PhoneCode,
         Self::DistributorReturn,
         Self::Notice(notices::Kind::OrderConfirmed),
@@ -60,6 +63,7 @@ impl Kind {
             Self::AddressChanged => "address_changed",
             Self::SecondFactorChanged => "second_factor_changed",
             Self::GuestLinks => "guest_links",
+            Self::Invitation => "invitation",
             Self::PhoneCode => "phone_code",
             Self::DistributorReturn => "distributor_return",
             Self::Notice(kind) => kind.as_str(),
@@ -74,6 +78,7 @@ impl Kind {
             | Self::AddressChanged
             | Self::SecondFactorChanged
             | Self::GuestLinks
+            | Self::Invitation
             | Self::PhoneCode
             | Self::DistributorReturn
             | Self::Notice(_) => None,
@@ -151,6 +156,14 @@ pub async fn enqueue(db: &impl GenericClient, kind: Kind, user: Option<UserId>, 
     let sql = "INSERT INTO mail_outbox (id, kind, user_id, address) VALUES ($1, $2, $3, $4)";
     db::run(db, sql, &[&common::clock::uuid_v7(), &kind.as_str(), &user.map(|u| u.0), &address]).await?;
     Ok(())
+}
+
+/// As [`enqueue`], for an address that need not have an account. Returns the mail's id.
+pub async fn enqueue_for_address(db: &impl GenericClient, kind: Kind, address: &str) -> Result<Uuid> {
+    let id = common::clock::uuid_v7();
+    let sql = "INSERT INTO mail_outbox (id, kind, address) VALUES ($1, $2, $3)";
+    db::run(db, sql, &[&id, &kind.as_str(), &address]).await?;
+    Ok(id)
 }
 
 /// Claims up to `limit` due rows, and returns them oldest first.

@@ -20,6 +20,7 @@ use super::{tickets, tokens};
 use crate::accounts::guests;
 use crate::accounts::store::{self, NoticeRecipient};
 use crate::app::App;
+use crate::companies::invitations;
 use crate::fault::Result;
 use crate::message_limits;
 use crate::metrics::METRICS;
@@ -255,6 +256,7 @@ async fn attempt(
             let texts = app.texts(language.as_deref());
             Some(Text { subject: &of_kind(texts, notice).subject, body })
         }
+        (Kind::Invitation, _) => invitations::mail::compose(app, claimed.id).await?,
         (Kind::GuestLinks, _) => guests::links::compose(app, claimed.id, &address).await?,
         _ => {
             if let (None, Some(user)) = (kind.purpose(), claimed.user) {

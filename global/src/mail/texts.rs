@@ -1,7 +1,7 @@
 //! Composes mails about accounts; those about orders are composed in `notices/texts.rs`, and links to the
 //! tickets of guests in `accounts/guests/links.rs`. The words are in
 //! `texts/*.toml`. Mails contain no text typed by a user, so that the service cannot be abused to mail such text to
-//! strangers.
+//! strangers. An invitation (`companies/invitations/mail.rs`) has the name of its company, which only owners can change.
 
 use super::outbox::Kind;
 use crate::language::{Texts, TokenMail, fill};
@@ -11,17 +11,22 @@ pub struct Text {
     pub body: String,
 }
 
+/// The part of a mail with its token, and with the link to `page` if there are pages.
+pub fn access(mail: &TokenMail, page: &str, token: &str, link_url: &str) -> String {
+    match link_url.trim_end_matches('/') {
+        "" => fill(&mail.code, &[("token", token)]),
+        base => {
+            let link = format!("{base}/account/{page}?token={token}");
+            fill(&mail.link, &[("link", &link), ("token", token)])
+        }
+    }
+}
+
 /// `token` is used by kinds that carry one. `link_url` is the base URL of the customers' pages, or empty.
 /// Returns `None` for kinds that are not mails about accounts.
 pub fn compose(texts: &'static Texts, kind: Kind, token: &str, link_url: &str) -> Option<Text> {
     let with_token = |mail: &'static TokenMail, page: &str| {
-        let access = match link_url.trim_end_matches('/') {
-            "" => fill(&mail.code, &[("token", token)]),
-            base => {
-                let link = format!("{base}/account/{page}?token={token}");
-                fill(&mail.link, &[("link", &link), ("token", token)])
-            }
-        };
+        let access = access(mail, page, token, link_url);
         Text { subject: &mail.subject, body: fill(&mail.body, &[("access", &access)]) }
     };
     Some(match kind {
@@ -37,7 +42,9 @@ pub fn compose(texts: &'static Texts, kind: Kind, token: &str, link_url: &str) -
             let mail = &texts.second_factor_changed;
             Text { subject: &mail.subject, body: mail.body.clone() }
         }
-        Kind::GuestLinks | Kind::PhoneCode | Kind::DistributorReturn | Kind::Notice(_) => return None,
+        Kind::GuestLinks | Kind::Invitation | Kind::PhoneCode | Kind::DistributorReturn | Kind::Notice(_) => {
+            return None;
+        }
     })
 }
 

@@ -43,7 +43,12 @@ impl Purpose {
 }
 
 pub fn derive(key: &SealingKey, purpose: Purpose, mail: Uuid) -> String {
-    let secret = key.derive(&format!("mail-token/{}", purpose.as_str()), mail.as_bytes());
+    derive_for(key, purpose.as_str(), mail)
+}
+
+/// Also for tokens that belong to no account, and whose hashes are stored elsewhere.
+pub fn derive_for(key: &SealingKey, purpose: &str, mail: Uuid) -> String {
+    let secret = key.derive(&format!("mail-token/{purpose}"), mail.as_bytes());
     format!("mt_{}", BASE64URL_NOPAD.encode(&secret))
 }
 

@@ -30,6 +30,8 @@ pub struct Policies {
     pub version: i64,
     /// Roles that include all permissions of another role.
     pub includes: Vec<Includes>,
+    /// All rights that a rule can name, each as `resource:action`.
+    pub rights: Vec<String>,
 }
 
 /// `role` has all permissions of the role `includes`.
@@ -96,7 +98,11 @@ pub async fn list(
     items.truncate(limit);
     let next_cursor = items.last().filter(|_| more).map(to_cursor);
     let includes = all.roles.into_iter().map(Into::into).collect();
-    Ok(conditions.answer(version, &Policies { items, next_cursor, version, includes }))
+    let rights = rights::PERMISSIONS
+        .iter()
+        .flat_map(|(resource, actions)| actions.iter().map(move |action| format!("{resource}:{action}")))
+        .collect();
+    Ok(conditions.answer(version, &Policies { items, next_cursor, version, includes, rights }))
 }
 
 fn to_cursor(rule: &Rule) -> String {

@@ -61,7 +61,7 @@ async fn a_key_and_the_keys_that_it_made_follow_the_rights_of_their_creator() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_key_loses_a_role_that_the_policy_extends_beyond_its_creator() {
-    let (_postgres, s) = start().await;
+    let (postgres, s) = start().await;
     let (root, ann) = (s.token("root").await, s.sign_up("ann").await);
     let allow = async |role: &str, resource: &str| {
         let rule = json!({"role": role, "region": "*", "resource": resource, "action": "*"});
@@ -78,6 +78,17 @@ async fn a_key_loses_a_role_that_the_policy_extends_beyond_its_creator() {
     allow("reader", "user").await;
     s.get("/v1/users", &token).await.problem(401, "invalid-token");
     exchange(&s, &key).await.problem(401, "invalid-client");
+
+    let listed = async || {
+        let key = s.get(KEYS, &root).await.expect(200).body["items"][0].take();
+        json!([key["status"], key["roles_in_force"]])
+    };
+    assert_eq!(listed().await, json!(["suspended", []]));
+    allow("keeper", "user").await;
+    assert_eq!(listed().await, json!(["active", [{"role": "reader"}]]));
+    let db = migrations::pool(&postgres.url("global"), 1).unwrap().get().await.unwrap();
+    db.batch_execute("UPDATE api_keys SET expires_at = now()").await.unwrap();
+    assert_eq!(listed().await, json!(["expired", []]));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -111,6 +111,7 @@ async fn audit_lines_from_regions_are_stored_once_and_ordered_by_time() {
             after: r#"{"status":"canceled"}"#.into(),
             address: "203.0.113.9".into(),
             region: "eu".into(),
+            ..Line::default()
         }
     };
     let (newer, older) = (line(1_700_000_100, "b"), line(1_700_000_000, "a"));
@@ -188,7 +189,7 @@ async fn routes_are_documented_and_errors_are_problem_documents() {
     assert!(document["openapi"].as_str().unwrap().starts_with("3."));
     let operations: usize =
         document["paths"].as_object().unwrap().values().map(|p| p.as_object().unwrap().len()).sum();
-    assert_eq!(operations, 56);
+    assert_eq!(operations, 66);
     let jwks = s.send(s.request(Method::GET, "/.well-known/jwks.json", None)).await.expect(200).body;
     assert_eq!((&jwks["keys"][0]["kty"], &jwks["keys"][0]["alg"]), (&json!("OKP"), &json!("EdDSA")));
 

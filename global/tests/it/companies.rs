@@ -14,7 +14,7 @@ use tonic::transport::Channel;
 
 use crate::support::{Answer, DEADLINE, PASSWORD, Service, eventually, start};
 
-fn channel(s: &Service) -> Channel {
+pub fn channel(s: &Service) -> Channel {
     Tls::plain().channel(&format!("http://{}", s.config.grpc_listen), "").unwrap()
 }
 
@@ -41,12 +41,12 @@ fn cinema() -> CinemaId {
     CinemaId::new(&"eu".parse().unwrap())
 }
 
-fn column(page: Answer, field: &str) -> Vec<Value> {
+pub fn column(page: Answer, field: &str) -> Vec<Value> {
     page.expect(200).body["items"].as_array().unwrap().iter().map(|item| item[field].clone()).collect()
 }
 
 #[track_caller]
-fn invalid(answer: Answer, field: &str) {
+pub fn invalid(answer: Answer, field: &str) {
     assert_eq!(answer.problem(422, "invalid-request").body["errors"][0]["field"], field);
 }
 
@@ -196,7 +196,7 @@ async fn scoped_grants_wait_for_the_upgrade_and_are_never_widened() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_owner_manages_the_team_and_reaches_nothing_else() {
-    let (postgres, s) = start().await;
+    let (_postgres, s) = start().await;
     let root = s.token("root").await;
     announce(&s, 3, &[]).await;
     let (north, south) = (new_company(&s, &root).await, new_company(&s, &root).await);
@@ -205,19 +205,16 @@ async fn an_owner_manages_the_team_and_reaches_nothing_else() {
     s.put(&format!("/v1/users/{olga}/roles"), &root, json!([grant("owner", &north)])).await.expect(200);
     s.put(&format!("/v1/users/{ann}/roles"), &root, elsewhere.clone()).await.expect(200);
     let (owner, team) = (s.token("olga").await, format!("/v1/companies/{north}/team"));
-    let add = async |login: &str, roles: Value| {
-        s.post(&team, &owner, json!({"login": login, "roles": roles})).await
-    };
-
-    let roles = json!([{"role": "employee", "cinema_id": cinema()}]);
-    for login in ["nobody", "ann@marquee.example"] {
-        invalid(add(login, roles.clone()).await, "login");
-    }
-    let db = migrations::pool(&postgres.url("global"), 1).unwrap().get().await.unwrap();
-    db.batch_execute("UPDATE users SET email_verified = true").await.unwrap();
-    let added = add("ann@marquee.example", roles.clone()).await.expect(201);
-    assert_eq!(added.body, json!({"id": ann, "username": "ann", "roles": roles, "second_factor": false}));
-    add("Ann", roles).await.problem(409, "already-in-team");
+    let rex = cinema();
+    let in_north = json!({"role": "employee", "company_id": north, "cinema_id": rex});
+    s.put(&format!("/v1/users/{ann}/roles"), &root, json!([elsewhere[0], elsewhere[1], in_north]))
+        .await
+        .expect(200);
+    let member = s.get(&team, &owner).await.expect(200).body["items"][1].take();
+    let expected = json!({"id": ann, "username": "ann", "name": "Some Body", "email": "ann@marquee.example",
+        "roles": [{"role": "employee", "cinema_id": rex}], "second_factor": false, "disabled": false,
+        "version": member["version"]});
+    assert_eq!(member, expected);
     assert_eq!(column(s.get(&team, &owner).await, "username"), ["olga", "ann"]);
     let token = s.token("ann").await;
     assert_eq!(column(s.get("/v1/companies", &token).await, "id").len(), 2);
@@ -228,17 +225,21 @@ async fn an_owner_manages_the_team_and_reaches_nothing_else() {
     invalid(s.put(&of(&ann), &owner, only("admin")).await, "roles[0].role");
     invalid(s.put(&of(&ann), &owner, json!({"roles": []})).await, "roles");
     s.put(&of(&bob), &owner, only("employee")).await.problem(404, "not-found");
-    s.put(&of(&ann), &owner, only("partner")).await.expect(200);
+    let if_unchanged = |method: Method| {
+        let request = s.request(method, &of(&ann), Some(&owner));
+        s.send(request.header("if-match", format!("\"{}\"", member["version"])).json(&only("partner")))
+    };
+    if_unchanged(Method::PUT).await.expect(200);
+    for method in [Method::PUT, Method::DELETE] {
+        if_unchanged(method).await.problem(412, "precondition-failed");
+    }
     eventually("the member's token is void", async || s.get("/v1/me", &token).await.status == 401).await;
     s.delete(&of(&olga), &owner).await.problem(409, "last-owner");
 
     // A role that manages the team can neither grant nor remove more than it has.
     let rule = json!({"role": "recruiter", "region": "*", "resource": "team", "action": "write"});
     s.post("/v1/policies", &root, rule).await.expect(201);
-    eventually("the rule is in force", async || {
-        [201, 409].contains(&add("bob", json!([{"role": "recruiter"}])).await.status.as_u16())
-    })
-    .await;
+    s.put(&format!("/v1/users/{bob}/roles"), &root, json!([grant("recruiter", &north)])).await.expect(200);
     let recruiter = s.token("bob").await;
     eventually("the recruiter has the right", async || {
         s.put(&of(&bob), &recruiter, only("owner")).await.body["code"] == "exceeds-own-rights"
@@ -254,7 +255,7 @@ async fn an_owner_manages_the_team_and_reaches_nothing_else() {
     for (method, route, _) in global::ROUTES.iter().filter(|(.., needs)| ![Public, SignedIn].contains(needs))
     {
         let expected = match (*method, *route) {
-            ("GET", "/v1/companies") => continue,
+            ("GET", "/v1/companies" | "/v1/audit") => continue,
             ("GET", "/v1/companies/{id}") => 404,
             _ => 403,
         };

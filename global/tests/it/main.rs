@@ -5,6 +5,7 @@
 mod accounts;
 mod api_keys;
 mod attacks;
+mod audit_of_cinemas;
 mod authority;
 mod companies;
 mod customers;
@@ -12,6 +13,7 @@ mod default_rights;
 mod feed;
 mod forgetting;
 mod guests;
+mod invitations;
 mod mail;
 mod movies;
 mod oauth;

@@ -13,6 +13,7 @@
 mod events;
 mod order;
 mod outbox;
+mod places;
 mod sender;
 #[cfg(test)]
 mod tests;
@@ -23,7 +24,9 @@ use serde_json::Value;
 
 pub use events::{event_id, lines};
 pub use order::RegistryCommandRecord;
-pub use outbox::put;
+pub use outbox::{put, put_for};
+#[cfg(test)]
+pub use places::place_of;
 use sender::run;
 
 use crate::app::App;

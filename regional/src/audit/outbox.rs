@@ -1,6 +1,6 @@
 //! The outbox for audit lines in the region's Postgres.
 
-use common::{AuditId, UserId};
+use common::{AuditId, CinemaId, UserId};
 use deadpool_postgres::GenericClient;
 use jiff::Timestamp;
 use serde_json::Value;
@@ -12,8 +12,8 @@ use super::Line;
 /// Ignores known ids: lines of events are written again when read models are rebuilt, or when another process folds
 /// the same entry.
 const PUT: &str = "
-INSERT INTO audit_outbox (id, at, actor, action, target, before, after, address, region, due_at)
-SELECT b.*, now() + make_interval(secs => $10)
+INSERT INTO audit_outbox (id, at, actor, action, target, before, after, address, region, due_at, cinema_id)
+SELECT b.*, now() + make_interval(secs => $10), $11::uuid
   FROM unnest($1::uuid[], $2::timestamptz[], $3::uuid[], $4::text[], $5::text[], $6::text[], $7::text[], $8::text[],
               $9::text[])
     AS b (id, at, actor, action, target, before, after, address, region)
@@ -24,7 +24,16 @@ pub async fn put(
     client: &impl GenericClient,
     lines: &[Line<impl AsRef<str>>],
 ) -> Result<(), tokio_postgres::Error> {
-    put_delayed(client, lines, 0.0).await
+    insert(client, lines, 0.0, None).await
+}
+
+/// Like [`put`], for lines whose cinema is known. Their target may not tell it, as that of a deleted hall does not.
+pub async fn put_for(
+    client: &impl GenericClient,
+    cinema: Option<CinemaId>,
+    lines: &[Line<impl AsRef<str>>],
+) -> Result<(), tokio_postgres::Error> {
+    insert(client, lines, 0.0, cinema).await
 }
 
 /// Like [`put`], but the lines are not sent before `secs` seconds have passed.
@@ -32,6 +41,15 @@ pub(super) async fn put_delayed(
     client: &impl GenericClient,
     lines: &[Line<impl AsRef<str>>],
     secs: f64,
+) -> Result<(), tokio_postgres::Error> {
+    insert(client, lines, secs, None).await
+}
+
+async fn insert(
+    client: &impl GenericClient,
+    lines: &[Line<impl AsRef<str>>],
+    secs: f64,
+    cinema: Option<CinemaId>,
 ) -> Result<(), tokio_postgres::Error> {
     if lines.is_empty() {
         return Ok(());
@@ -46,8 +64,9 @@ pub(super) async fn put_delayed(
     let after: Vec<Option<String>> = lines.iter().map(|line| text(&line.after)).collect();
     let addresses: Vec<&str> = lines.iter().map(|line| line.address.as_str()).collect();
     let regions: Vec<&str> = lines.iter().map(|line| line.region.as_str()).collect();
-    let params: [&(dyn ToSql + Sync); 10] =
-        [&ids, &at, &actors, &actions, &targets, &before, &after, &addresses, &regions, &secs];
+    let cinema = cinema.map(|id| id.0);
+    let params: [&(dyn ToSql + Sync); 11] =
+        [&ids, &at, &actors, &actions, &targets, &before, &after, &addresses, &regions, &secs, &cinema];
     client.execute(&client.prepare_cached(PUT).await?, &params).await?;
     Ok(())
 }
@@ -90,11 +109,13 @@ pub(super) struct Due {
     pub after: Option<String>,
     pub address: String,
     pub region: String,
+    pub cinema: Option<Uuid>,
 }
 
 /// Returns the oldest due lines, at most `most`.
 pub(super) async fn due(client: &impl GenericClient, most: i64) -> Result<Vec<Due>, tokio_postgres::Error> {
-    let select = "SELECT id, at, actor, action, target, before, after, address, region FROM audit_outbox
+    let select =
+        "SELECT id, at, actor, action, target, before, after, address, region, cinema_id FROM audit_outbox
                    WHERE refused_at IS NULL AND due_at <= now() ORDER BY due_at, id LIMIT $1";
     let rows = client.query(&client.prepare_cached(select).await?, &[&most]).await?;
     let due = |row: &tokio_postgres::Row| {
@@ -108,6 +129,7 @@ pub(super) async fn due(client: &impl GenericClient, most: i64) -> Result<Vec<Du
             after: row.try_get("after")?,
             address: row.try_get("address")?,
             region: row.try_get("region")?,
+            cinema: row.try_get("cinema_id")?,
         })
     };
     rows.iter().map(due).collect()

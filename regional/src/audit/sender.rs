@@ -2,6 +2,7 @@
 //! other processes and by the projector. Several processes may send the same line: its id makes `global` store it
 //! once.
 
+use std::collections::HashMap;
 use std::time::Duration;
 
 use common::AuditId;
@@ -12,6 +13,7 @@ use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 
 use super::outbox::{self, Due};
+use super::places::{self, Place};
 use crate::app::App;
 
 const ANSWERED_WITHIN: Duration = Duration::from_secs(5);
@@ -39,7 +41,8 @@ impl Outbox for Sender {
 
     async fn deliver(&mut self, due: Vec<Due>) -> anyhow::Result<Next> {
         let app = &self.app;
-        let (ids, lines) = message(due);
+        let places = places::of(app, &app.pool.get().await?, &due).await?;
+        let (ids, lines) = message(due, places);
         let request = TellRequest { teller: app.region().to_string(), lines };
         let mut client = AuditLogClient::new(app.global_channel());
         let reply = tokio::time::timeout(ANSWERED_WITHIN, client.tell(request)).await??.into_inner();
@@ -65,9 +68,12 @@ impl Outbox for Sender {
 }
 
 /// Takes as many lines as fit into one message, at least one.
-fn message(due: Vec<Due>) -> (Vec<Uuid>, Vec<Line>) {
+fn message(due: Vec<Due>, mut places: HashMap<Uuid, Place>) -> (Vec<Uuid>, Vec<Line>) {
     let (mut ids, mut lines, mut bytes) = (Vec::new(), Vec::new(), 0);
     for row in due {
+        let place = places.remove(&row.id);
+        let (cinema_id, company_id, about) =
+            place.map(|at| (at.cinema.to_string(), at.company.to_string(), at.about)).unwrap_or_default();
         let line = Line {
             id: AuditId(row.id).to_string(),
             at_micros: row.at.as_microsecond(),
@@ -78,8 +84,11 @@ fn message(due: Vec<Due>) -> (Vec<Uuid>, Vec<Line>) {
             after: row.after.unwrap_or_default(),
             address: row.address,
             region: row.region,
+            cinema_id,
+            company_id,
+            about,
         };
-        bytes += line.target.len() + line.before.len() + line.after.len() + 200;
+        bytes += line.target.len() + line.before.len() + line.after.len() + line.about.len() + 300;
         if bytes > MOST_BYTES && !ids.is_empty() {
             break;
         }

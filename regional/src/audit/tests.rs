@@ -160,6 +160,9 @@ async fn global_receives_each_line_once_despite_failures() {
             && line.address == "203.0.113.9"
             && line.region == "eu")
     );
+    assert!(
+        audit_lines.iter().all(|line| line.cinema_id == line.target && line.company_id.starts_with("cmp_"))
+    );
     assert_eq!(test.app.metrics.audit.refused.get(), 1);
 }
 

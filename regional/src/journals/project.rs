@@ -5,7 +5,7 @@
 
 use anyhow::ensure;
 use common::version::READ_MODELS;
-use common::{AuditId, ShowId};
+use common::{AuditId, JournalKind, ShowId};
 use deadpool_postgres::Transaction;
 use engine::journal::Decoded;
 use futures::TryStreamExt;
@@ -113,7 +113,9 @@ async fn write_entry(
                 Line { id, at: group.at, actor, action, target, before, after, address, region }
             };
             let lines: Vec<Line<String>> = store.audit.iter().enumerate().map(line).collect();
-            audit::put(db, &lines).await?;
+            let cinema =
+                if let JournalKind::Cinema(cinema) = entry.show.kind() { Some(cinema) } else { None };
+            audit::put_for(db, cinema, &lines).await?;
             *revision += 1;
         }
     }

@@ -228,3 +228,30 @@ async fn a_failed_look_up_is_no_refusal_and_concerns_only_scoped_staff() {
     assert_eq!(office.sign_in("employee").get(&path).await.status, 200);
     assert_eq!(office.sign_in("customer").reserve("1", &["B1"]).await.status, 201);
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_audit_line_names_its_cinema_and_company_only_if_the_region_has_them() {
+    let books = Books::open(Value::Null).await;
+    let (app, company) = (&books.office.region.app, CompanyId::FIRST);
+    let sale = sale(&books, "Rex", company).await;
+    let unknown = CinemaId::new(app.region()).to_string();
+    let (cinema, show) = (sale.cinema.to_string(), sale.show.to_string());
+    let gift_code = common::GiftCodeId::new(sale.cinema.book(), common::clock::now(), 1).to_string();
+    let of_booking = Some(sale.reference.as_str());
+    for (target, expected) in [
+        (&cinema, Some(None)),
+        (&gift_code, Some(None)),
+        (&show, Some(None)),
+        (&sale.reservation, Some(of_booking)),
+        (&sale.payment, Some(of_booking)),
+        (&unknown, None),
+    ] {
+        let place = crate::audit::place_of(app, target).await;
+        let about = place.map(|place| {
+            assert_eq!((place.cinema, place.company), (sale.cinema, company));
+            serde_json::from_str::<Value>(&place.about).unwrap()
+        });
+        assert!(about.as_ref().is_none_or(|about| about["cinema"] == "Rex"));
+        assert_eq!(about.as_ref().map(|about| about["reference"].as_str()), expected, "{target}");
+    }
+}

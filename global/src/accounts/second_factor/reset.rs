@@ -17,9 +17,9 @@ use crate::accounts::{self, confirm, sessions};
 use crate::app::App;
 use crate::client::Client;
 use crate::fault::Result;
-use crate::feed;
 use crate::policy::rights::require_grantable;
 use crate::policy::store::load;
+use crate::{audit, feed};
 
 /// Remove the second factor of another account, and end its sessions.
 ///
@@ -76,7 +76,7 @@ pub async fn remove(
     let mut roles = account.user.roles.clone();
     if let Some(team) = team {
         roles.retain(|grant| grant.role != DEFAULT_ROLE);
-        // An owner can add any account to the team, and must not weaken a stranger's that way.
+        // Joining a team does not hand its owners a factor that the account had before.
         let is_older = account.user.second_factor && !store::was_enabled_in(&tx, id, team).await?;
         if is_older || roles.iter().any(|grant| grant.company_id != Some(team)) {
             let detail = "this account's second factor is not only for this company; ask an administrator";
@@ -93,6 +93,12 @@ pub async fn remove(
     let ended = sessions::end_all(&tx, id, None).await?;
     feed::store::revoke_sessions(&tx, &ended, app.tokens_expired_at()).await?;
     let position = revoke_if_required(app, &tx, &account).await?;
+    if let Some(team) = team {
+        let (actor, target, address) = (Some(claims.sub), id.to_string(), client.address.as_str());
+        let action = "team.second_factor_reset";
+        let entry = audit::Entry { actor, action, target, before: None, after: None, address };
+        audit::write_for(&tx, team, entry).await?;
+    }
     commit_change(app, tx, client, claims.sub, "user.second_factor_reset", &account.user).await?;
     drop(db);
     app.feed.publish(position).await;
