@@ -64,7 +64,7 @@ export default defineConfig({
             {
               // Without the modules that a show's page does not use, since that page has the smallest budget.
               name: 'shared',
-              test: /node_modules\/preact|src\/(api|ui(?!\/(poster|business-day|runtime|deadline|signed-in)))\/|src\/text\/(\w+\/)?(ui|problems|language)/,
+              test: /node_modules\/preact|src\/(api|ui(?!\/(poster|business-day|runtime|deadline|show-facts|signed-in)))\/|src\/text\/(\w+\/)?(ui|problems|language)/,
               priority: 1,
             },
           ],

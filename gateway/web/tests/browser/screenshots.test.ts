@@ -122,3 +122,29 @@ walk('the pictures of a distributor’s schedule and the shop', async () => {
   await page.getByLabel('Colour', { exact: true }).fill('#0b4f3a');
   await picture(page, 'shop', page.locator('.previews'));
 });
+
+walk('the picture of a programme with versions', async () => {
+  const { cinema, show } = await emptyDemoShow();
+  const house = await post<Cinema>('/v1/cinemas', {
+    name: 'Lichtburg',
+    address: 'Kettwiger Straße 36, Essen',
+    latitude: 51.45,
+    longitude: 7.01,
+    time_zone: cinema.time_zone,
+    currency: 'EUR',
+  });
+  const hall = await post(`/v1/cinemas/${house.id}/halls`, { name: 'Hall 1', grid: { rows: 8, seats: 12 } });
+  const prices = [{ seat_type: 'standard', category: 'adult', amount: 1200 }];
+  const versions = [
+    { attributes: ['relaxed', 'audio_description'], audio_language: 'de' },
+    { attributes: ['imax', '3d'] },
+    { audio_language: 'en', subtitle_language: 'de', note: 'With a talk by the director' },
+  ];
+  for (const [at, version] of versions.entries()) {
+    const starts_at = new Date(Math.floor(now() / 86_400_000) * 86_400_000 + (35 + 4 * at) * 3_600_000).toISOString();
+    await post('/v1/shows', { hall_id: hall.id, movie_id: show.movie_id, starts_at, prices, ...version });
+  }
+  await untilListed(house, ({ note }) => !!note);
+  const page = await visit(`/cinemas/${house.id}`, { ...DESK, viewport: { width: 1000, height: 600 } });
+  await picture(page, 'show-facts', page.locator('.time .note'));
+});

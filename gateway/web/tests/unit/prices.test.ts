@@ -29,6 +29,17 @@ test('a night belongs to the day before, and the first matching rule applies', (
   assert.deepEqual(saturday, ['06:00 none', '17:00 evening', '22:00 late', '03:00 evening']);
 });
 
+test('a rule needs one of its formats and all of its attributes', () => {
+  const rules = [
+    { name: 'both', attributes: ['imax', 'Late night'] },
+    { name: '3d', formats: ['3d' as const] },
+    { name: '2d', formats: ['2d' as const] },
+  ];
+  const shows = [['3d', 'imax', 'late night'], ['imax', '3d'], ['relaxed'], ['2d', 'imax']];
+  const names = shows.map(attributes => ruleAt(rules, '2027-03-28T20:00', attributes)?.name);
+  assert.deepEqual(names, ['both', '3d', '2d', undefined]);
+});
+
 test('the first total has the fees of its channel, none for free tickets, and tax rounded once', () => {
   const prices: Price[] = [
     { seat_type: 'standard', category: 'adult', amount: usd(1005) },

@@ -49,7 +49,13 @@ function CinemaPage() {
           <a class="film-head" href={`/films/${show.movie_id}`}>
             <Poster film={films.get(show.movie_id) ?? { id: show.movie_id, title: show.title }} />
             <h2>{show.title}</h2>
-            <p class="soft">{filmFacts(films.get(show.movie_id) ?? { runtime_min: show.runtime_min })}</p>
+            <p class="soft">
+              {filmFacts({
+                runtime_min: show.runtime_min,
+                ...films.get(show.movie_id),
+                ...(show.age_rating && { rating: show.age_rating.label }),
+              })}
+            </p>
           </a>
         )}
       />

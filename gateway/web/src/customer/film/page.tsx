@@ -5,6 +5,7 @@ import { idInAddress, mount, setTitle } from '../../ui/mount.tsx';
 import { Poster } from '../../ui/poster/index.tsx';
 import { paletteOf } from '../../ui/poster/palette.ts';
 import { ProblemPage } from '../../ui/problem.tsx';
+import { dotted } from '../../ui/show-facts.tsx';
 import { filmFacts } from '../browse/film-facts.tsx';
 import { Programme } from '../browse/programme.tsx';
 
@@ -50,9 +51,12 @@ function FilmPage() {
           shows={shows}
           by="cinema_id"
           heading={show => (
-            <h2>
-              <a href={`/cinemas/${show.cinema_id}`}>{show.cinema_name}</a>
-            </h2>
+            <>
+              <h2>
+                <a href={`/cinemas/${show.cinema_id}`}>{show.cinema_name}</a>
+              </h2>
+              <p class="soft">{dotted([show.title !== film.title && show.title, show.age_rating?.label])}</p>
+            </>
           )}
         />
       </section>

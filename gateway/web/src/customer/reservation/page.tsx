@@ -13,6 +13,7 @@ import { FilmPicture } from '../../ui/film-picture.tsx';
 import { useLoad } from '../../ui/hooks.ts';
 import { idInAddress, mount, setTitle } from '../../ui/mount.tsx';
 import { ProblemPage } from '../../ui/problem.tsx';
+import { ShowFacts } from '../../ui/show-facts.tsx';
 import { SignedIn } from '../../ui/signed-in.tsx';
 import { clockTime, longDate, setPageCurrency } from '../../ui/time.ts';
 import { FirstPassword } from '../account/first-password.tsx';
@@ -111,6 +112,7 @@ function ReservationPage() {
           {' · '}
           <a href={`/cinemas/${show.cinema_id}`}>{show.cinema_name}</a>, {show.hall_name}
         </p>
+        <ShowFacts show={show} full />
       </header>
       <ExchangeNote reservation={reservation} page="/reservations/" />
       {data && status === 'reserved' ? (

@@ -1,6 +1,6 @@
 // Reads lists that the API returns in pages.
 
-import { read } from '../../api/client.ts';
+import { call } from '../../api/client.ts';
 import type { Cinema, Show } from '../../api/types.ts';
 import { dayBounds } from './days.ts';
 
@@ -24,9 +24,13 @@ export async function allPages<T>(
   return items;
 }
 
-/** Shows that start in this period, past ones included. */
-export const showsBetween = (cinema: Cinema, from: string, to?: string): Promise<Show[]> =>
-  allPages(cursor => read('/v1/shows', { query: { cinema_id: cinema.id, from, to, limit: 200, cursor } }));
+/** Shows that start in this period, past and private ones included. Drafts are left out. */
+export async function showsBetween({ id }: Cinema, from: string, to?: string): Promise<Show[]> {
+  const shows = await allPages(cursor =>
+    call('get', '/v1/cinemas/{id}/shows', { path: { id }, query: { from, to, limit: 200, cursor } }),
+  );
+  return shows.filter(show => show.visibility !== 'draft');
+}
 
 export function showsOn(cinema: Cinema, day: string): Promise<Show[]> {
   const { from, to } = dayBounds(cinema.time_zone, day);

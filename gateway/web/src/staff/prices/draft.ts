@@ -168,6 +168,7 @@ export function cardOf(draft: Draft, currency: string): NewPriceCard {
   return {
     currency,
     rules: draft.rules.map(({ key: _, amounts, ...rule }, at) => ({
+      attributes: [],
       ...rule,
       prices: SEAT_TYPES.flatMap(seat_type =>
         categories.flatMap(({ key, code }) => {
@@ -213,16 +214,17 @@ export function cardOf(draft: Draft, currency: string): NewPriceCard {
 }
 
 /** Fields that the API keeps if a request omits them. */
-const OPTIONAL = /^(taxes|ticket_taxes|refund_tiers|cash_rounding|tax_changes)$/;
+const OPTIONAL = /^(taxes|ticket_taxes|refund_tiers|cash_rounding|tax_changes|attributes)$/;
 
 /**
  * Omits the empty optional fields, unless the saved card has some that must be removed. During an upgrade, the previous
  * release then accepts the card.
  */
-export function withoutUnused(card: NewPriceCard, { terms, tax_changes }: PriceCard): NewPriceCard {
+export function withoutUnused(card: NewPriceCard, { rules, terms, tax_changes }: PriceCard): NewPriceCard {
   const { categories = [], fees = [], items = [] } = terms;
   const isUsed =
     [tax_changes, terms.ticket_taxes, terms.refund_tiers, terms.cash_rounding].some(Boolean)
+    || rules.some(({ attributes }) => attributes)
     || categories.some(({ channels }) => channels)
     || [...fees, ...items].some(({ taxes }) => taxes);
   const isUnused = (key: string, value: unknown) =>

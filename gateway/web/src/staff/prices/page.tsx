@@ -14,6 +14,7 @@ import { mountStaff } from '../frame/staff-page.tsx';
 import { isPlanner } from '../frame/workplace.ts';
 import { cardOf, type Draft, draftOf, located, withoutUnused } from './draft.ts';
 import { List, Refused } from './inputs.tsx';
+import { attributesOf } from './matching.ts';
 import { Preview } from './preview.tsx';
 import { newKey } from './rates.ts';
 import { Rule } from './rule.tsx';
@@ -89,7 +90,15 @@ function Editor({ cinema: { id, currency, time_zone }, card, reload, onSaved }: 
             create={() => ({ key: newKey(), name: '', amounts: draft.rules.at(-1)?.amounts ?? {} })}
             isOrdered
           >
-            {(rule, edit) => <Rule rule={rule} currency={currency} labels={labels} change={edit} />}
+            {(rule, edit) => (
+              <Rule
+                attributes={attributesOf(draft.rules)}
+                rule={rule}
+                currency={currency}
+                labels={labels}
+                change={edit}
+              />
+            )}
           </List>
           <Refused.Provider value={problem}>
             <Terms draft={draft} currency={currency} change={change} />

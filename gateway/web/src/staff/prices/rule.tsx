@@ -1,7 +1,9 @@
 import type { ShowFormat } from '../../api/types.ts';
 import { prices as text } from '../../text/prices.ts';
+import { attributeName } from '../../ui/show-facts.tsx';
 import { format } from '../../ui/time.ts';
 import { Prices } from '../timetable/prices.tsx';
+import { AttributesField } from './attributes-field.tsx';
 import { type RuleDraft, SEAT_TYPES } from './draft.ts';
 import { Choices, Input } from './inputs.tsx';
 import { FORMATS } from './matching.ts';
@@ -11,6 +13,8 @@ interface Props {
   currency: string;
   /** The labels of the card's categories. */
   labels: Record<string, string>;
+  /** The attributes that the card's rules use. */
+  attributes: string[];
   change: (part: Partial<RuleDraft>) => void;
 }
 
@@ -23,7 +27,7 @@ const weekday = (day: number): [number, string] => [
 /** A range without both ends is no condition. */
 const unlessEmpty = <T extends object>(range: T) => (Object.values(range).some(Boolean) ? range : null);
 
-export function Rule({ rule, currency, labels, change }: Props) {
+export function Rule({ rule, currency, labels, attributes, change }: Props) {
   const times = rule.times ?? { from: '', until: '' };
   const dates = rule.dates ?? { first: '', last: '' };
   return (
@@ -41,6 +45,18 @@ export function Rule({ rule, currency, labels, change }: Props) {
         value={rule.formats ?? []}
         onValue={formats => change({ formats })}
       />
+      <details class="rule-attributes">
+        <summary>
+          {text.attributes}{' '}
+          <span class="soft">{rule.attributes?.map(attributeName).join(' + ') || text.anyAttributes}</span>
+        </summary>
+        <AttributesField
+          legend={text.allAttributes}
+          value={rule.attributes ?? []}
+          own={attributes}
+          onChange={attributes => change({ attributes })}
+        />
+      </details>
       <div class="fields">
         {(['from', 'until'] as const).map(end => (
           <Input

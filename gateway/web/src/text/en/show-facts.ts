@@ -1,0 +1,21 @@
+export const showFacts = {
+  attributes: {
+    imax: 'IMAX',
+    '70mm': '70 mm',
+    '4d': '4D',
+    '3d': '3D',
+    '35mm': '35 mm',
+    dolby_atmos: 'Dolby Atmos',
+    audio_description: 'Audio description',
+    captions: 'Captions',
+    sign_language: 'Sign language',
+    relaxed: 'Relaxed screening',
+    parent_baby: 'Parent and baby',
+    premiere: 'Premiere',
+  },
+  subtitles: (language: string) => `${language} subtitles`,
+  age: (from: number) => `From age ${from}`,
+  accompanied: (from: number) => (from ? `, with an adult from ${from}` : ', younger with an adult'),
+  advertising: (minutes: number) => `The film begins after ${minutes} min`,
+  interval: (minutes: number) => `Interval of ${minutes} min`,
+};
