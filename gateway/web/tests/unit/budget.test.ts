@@ -28,18 +28,29 @@ const BUDGETS = {
   account: 30,
   'sign-in': 30,
   'mail-link': 30,
+  invitation: 30,
   operator: 60,
   'operator-shows': 60,
   'operator-show': 60,
   staff: 80,
   'staff-counter': 80,
   'staff-gift-codes': 80,
+  'staff-import': 80,
   'staff-door': 80,
   'staff-shows': 80,
   'staff-prices': 80,
+  'staff-cinemas': 80,
+  'staff-settings': 80,
+  'staff-halls': 80,
   'staff-hall': 80,
   'staff-bookings': 80,
   'staff-reports': 80,
+  'staff-team': 80,
+  'staff-users': 80,
+  'staff-policy': 80,
+  'staff-keys': 80,
+  'staff-companies': 80,
+  'staff-audit': 80,
   'staff-owed': 80,
   'staff-shop': 80,
 };
@@ -50,7 +61,10 @@ for (const [page, budget] of Object.entries(BUDGETS)) {
     t.diagnostic(
       `${script.toFixed(1)} kB of script, ${styles.toFixed(1)} kB of CSS, ${html.toFixed(1)} kB of HTML, ${files} files`,
     );
-    assert.ok(script <= budget && styles <= (budget > 60 ? 8 : budget > 30 ? 6 : 4) && html <= 3, `${script} ${styles} ${html}`);
+    assert.ok(
+      script <= budget && styles <= (budget > 60 ? 8 : budget > 30 ? 6 : 4) && html <= 3,
+      `${script} ${styles} ${html}`,
+    );
     // With the layout and the event stream, a show's page makes six requests.
     if (page === 'show') assert.ok(files <= 4, `${files} files`);
   });

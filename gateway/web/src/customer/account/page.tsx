@@ -17,6 +17,7 @@ import { Phone } from './phone.tsx';
 import { Profile } from './profile.tsx';
 import { SecondFactor } from './second-factor.tsx';
 import { Sessions } from './sessions.tsx';
+import { Teams } from './teams.tsx';
 
 function Account() {
   const { data: user, problem, reload, update } = useLoad(() => call('get', '/v1/me'));
@@ -53,6 +54,7 @@ function Account() {
         <Password username={user.email ?? ''} />
       )}
       {!user.guest && <SecondFactor user={user} onChange={show} />}
+      {user.roles.some(({ company_id }) => company_id) && <Teams onLeft={reload} />}
       {/* Turning the second factor on ends the other sessions. */}
       <Sessions key={String(user.second_factor)} />
       <Deletion user={user} />
