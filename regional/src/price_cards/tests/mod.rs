@@ -46,7 +46,7 @@ fn the_first_rule_that_matches_the_business_day_and_the_local_time_applies() {
     ]);
     let rules: Vec<PriceRule> = serde_json::from_value(rules).unwrap();
     let amount = |start: &str, format: ShowFormat| {
-        let screening = screening(start.parse().unwrap(), "Europe/Berlin", format);
+        let screening = screening(start.parse().unwrap(), "Europe/Berlin", format, &[]);
         select_prices(&rules, screening, &BTreeSet::from([SeatType::Vip])).map(|lines| lines[0].amount)
     };
     assert_eq!(amount("2027-12-24T12:00+01:00", ShowFormat::ThreeD), Some(1));
