@@ -10,6 +10,7 @@ import { giveName, visit, visitAs, workAt } from './browser.ts';
 import { now } from './clock.ts';
 import { sell, untilListed } from './fixtures.ts';
 import { longTest } from './long.ts';
+import { invitationLink } from './team.ts';
 
 const folder = fileURLToPath(new URL('../../../../docs/images/', import.meta.url));
 const isSaving = !!process.env.SAVE_SCREENSHOTS;
@@ -147,4 +148,61 @@ walk('the picture of a programme with versions', async () => {
   await untilListed(house, ({ note }) => !!note);
   const page = await visit(`/cinemas/${house.id}`, { ...DESK, viewport: { width: 1000, height: 600 } });
   await picture(page, 'show-facts', page.locator('.time .note'));
+});
+
+walk('the pictures of the checklist and the settings', async () => {
+  const cinema = await post<Cinema>('/v1/cinemas', {
+    name: 'Lighthouse',
+    country: 'IE',
+    postal_address: { street: '1 Market Square', postal_code: 'D07 R6YE', city: 'Dublin' },
+    latitude: 53.3487,
+    longitude: -6.279,
+    time_zone: 'Europe/Dublin',
+    currency: 'EUR',
+  });
+  const page = await visitAs('admin', '/staff', { ...DESK, viewport: { width: 1280, height: 760 } });
+  await workAt(page, cinema);
+  await picture(page, 'first-day', page.getByRole('link', { name: 'Add a hall' }));
+  await page.goto('/staff/settings');
+  await picture(page, 'settings', page.getByRole('button', { name: 'Save the till' }));
+});
+
+walk('the picture of an import', async () => {
+  const { cinema, show } = await emptyDemoShow();
+  const day = new Date(now() + 40 * 86_400_000).toISOString().slice(0, 10);
+  const rows = [`14:00;${show.hall_name};3D`, `14:30;${show.hall_name};`, '20:00;Studio;'];
+  const file = ['Date;Time;Screen;Format;Film;Week', ...rows.map(row => `${day};${row};${show.title};2`)].join('\n');
+  const page = await visitAs('manager', '/staff/import', { ...DESK, viewport: { width: 1000, height: 1680 } });
+  await workAt(page, cinema);
+  await page.goto('/staff/import?kind=programme');
+  await page
+    .getByLabel('Choose a file')
+    .setInputFiles({ name: 'week.csv', mimeType: 'text/csv', buffer: Buffer.from(file) });
+  await picture(page, 'import', page.getByText('Answer the questions first.'));
+});
+
+walk('the pictures of the team and the audit log', async () => {
+  const { cinema, show } = await emptyDemoShow();
+  const team = `/v1/companies/${cinema.company_id}`;
+  const [owner, cashier] = [[{ role: 'owner' }], [{ role: 'employee', cinema_id: cinema.id }]];
+  const password = 'seven green lamps';
+  const people = [
+    { name: 'Odile Marchand', username: 'odile', roles: owner },
+    { name: 'Sami Haddad', username: 'sami', roles: cashier },
+  ];
+  for (const { roles, ...person } of people) {
+    const email = `${person.username}@example.org`;
+    await post(`${team}/invitations`, { email, roles });
+    const token = (await invitationLink(email)).split('=')[1];
+    await post('/v1/auth/invitations/sign-up', { token, ...person, password });
+  }
+  await post(`${team}/invitations`, { email: 'noor@example.org', roles: [{ role: 'manager', cinema_id: cinema.id }] });
+  await sell(show.id, 2);
+  const page = await visit('/sign-in?next=/staff/team', { ...DESK, viewport: { width: 1280, height: 760 } });
+  await page.getByLabel('Email address or username').fill('odile');
+  await page.getByLabel('Password').fill(password);
+  await page.keyboard.press('Enter');
+  await picture(page, 'team', page.getByText('Sent', { exact: true }));
+  await page.goto('/staff/audit');
+  await picture(page, 'audit-log', page.getByText('joined the team'));
 });
