@@ -236,6 +236,7 @@ fn too_many(channel: Channel, pause: Duration) -> Problem {
         | Channel::ResetMail
         | Channel::OrderMail
         | Channel::LinksMail
+        | Channel::TestMail
         | Channel::InvitationMail
         | Channel::FreeOrderMail => "too many mails were requested; wait before you request another",
     };

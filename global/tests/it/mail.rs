@@ -94,6 +94,29 @@ impl Stage {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_manager_sends_a_test_mail_and_learns_its_outcome() {
+    let working = stage(into_folder).await;
+    let s = &working.service;
+    let (ann, root) = (s.sign_up("ann").await, s.token("root").await);
+    s.post("/v1/mail/test", &s.token("ann").await, json!({})).await.problem(403, "forbidden");
+    let manager = json!([{"role": "manager", "region": "eu"}]);
+    s.put(&format!("/v1/users/{ann}/roles"), &root, manager).await.expect(200);
+    let token = s.token("ann").await;
+    assert_eq!(s.get("/v1/mail", &token).await.expect(200).body["delivery"], "folder");
+    for _ in 0..5 {
+        assert_eq!(s.post("/v1/mail/test", &token, json!({})).await.expect(200).body["outcome"], "sent");
+    }
+    s.post("/v1/mail/test", &token, json!({})).await.problem(429, "too-many-messages");
+    working.mails("ann@marquee.example", "Test mail", 5).await;
+
+    let smtp_url = Secret::new(format!("smtp://{}", common::loopback::unused_address().unwrap()));
+    let mail = MailConfig { smtp_url, ..MailConfig::default() };
+    let down = Service::start(global::Config { mail, ..config(&working.postgres.url("global")) }).await;
+    let failed = down.post("/v1/mail/test", &down.token("root").await, json!({})).await.expect(200).body;
+    assert_eq!((&failed["outcome"], failed["reason"].is_string()), (&json!("unreachable"), true));
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_mailed_token_confirms_the_address() {
     let stage = stage(into_folder).await;
     let s = &stage.service;

@@ -120,7 +120,8 @@ pub async fn create(
     let of_account = app.config.payments.company_of(id);
     let company = new.company_id.or(only_company).unwrap_or(of_account);
     authorized.require_at(&Place::of_company(Some(app.region()), company))?;
-    let cinema = new.checked()?.into_cinema(id, app.region().clone(), company, 1);
+    let cinema = new.into_cinema(id, app.region().clone(), company, 1)?;
+    require_storable(&app, &cinema)?;
     if company != of_account {
         require_company(&app, company).await?;
     }
@@ -156,6 +157,14 @@ async fn require_company(app: &App, company: CompanyId) -> Result<(), Problem> {
     companies::require(app, company).await
 }
 
+/// Release 2 would change the cinema without its profile.
+fn require_storable(app: &App, cinema: &Cinema) -> Result<(), Problem> {
+    if cinema.profile.stored().is_some() {
+        app.require_version(journals::VERSION)?;
+    }
+    Ok(())
+}
+
 /// Adds the `Location` header with the path of the created resource.
 pub fn created_at(path: String, mut response: Response) -> Response {
     let location = HeaderValue::try_from(path).expect("ids are visible ASCII");
@@ -188,7 +197,7 @@ pub async fn read(
 
 /// Change a cinema
 ///
-/// Coming shows take over another name and time zone within seconds. Their start remains the same moment; ticket
+/// Coming shows take over another name, time zone and country within seconds. Their start remains the same moment; ticket
 /// holders get a mail if its local time has changed. Another currency applies to shows that are created later.
 ///
 /// Absent fields stay unchanged. Send `If-Match` with the `ETag` of your copy to reject the change if
@@ -220,8 +229,9 @@ pub async fn change(
 ) -> Result<Response, Problem> {
     let decide = || async {
         let before = find(&app, id).await?;
-        let fields = patch.clone().apply_to(&before).checked()?;
-        let mut after = fields.into_cinema(id, before.region.clone(), before.company_id, before.version);
+        let fields = patch.clone().apply_to(&before);
+        let mut after = fields.into_cinema(id, before.region.clone(), before.company_id, before.version)?;
+        require_storable(&app, &after)?;
         if after.company_id != before.company_id {
             for company in [before.company_id, after.company_id] {
                 authorized.require_at(&Place::of_company(Some(&before.region), company))?;
@@ -249,11 +259,17 @@ pub async fn change(
 
 /// The fields of a cinema that the audit log records.
 fn audited(cinema: &Cinema) -> serde_json::Value {
-    json!({
+    let mut fields = json!({
         "name": cinema.name, "address": cinema.address, "latitude": cinema.latitude, "longitude": cinema.longitude,
         "time_zone": cinema.time_zone, "currency": cinema.currency, "company_id": cinema.company_id,
         "version": cinema.version,
-    })
+    });
+    if let (Some(fields), serde_json::Value::Object(profile)) =
+        (fields.as_object_mut(), json!(cinema.profile))
+    {
+        fields.extend(profile);
+    }
+    fields
 }
 
 async fn with_halls(app: &App, cinema: Cinema) -> Result<CinemaDetails, Problem> {

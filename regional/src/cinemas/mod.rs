@@ -1,9 +1,11 @@
 //! Cinemas: managers create and change them, everybody can search them. A cinema's id contains its home region, which plans
 //! its shows. Its facts are a record of its journal, so every region can answer for it.
 
+mod hall_settings;
 mod http;
 mod lookup;
 pub mod model;
+pub mod profile;
 mod record;
 mod store;
 #[cfg(test)]
@@ -13,9 +15,11 @@ use common::authz::Permission;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
+pub use self::hall_settings::HallSettings;
 pub use self::http::created_at;
 pub use self::lookup::{company_of, find, of_company};
-pub use self::store::update_search_keys;
+pub use self::profile::{Profile, ShowDefaults};
+pub use self::store::{profile_of, update_search_keys};
 use crate::app::App;
 use crate::feature::Feature;
 use crate::records::{Change, kind};

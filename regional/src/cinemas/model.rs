@@ -4,6 +4,9 @@ use common::{CinemaId, CompanyId, Currency, FieldError, HallId, Problem, RegionN
 use jiff::tz::TimeZoneDatabase;
 use serde::{Deserialize, Deserializer, Serialize};
 
+use super::HallSettings;
+use super::profile::{PostalAddress, Profile, ShowDefaults};
+
 /// A cinema.
 #[derive(Clone, Debug, PartialEq, Serialize, utoipa::ToSchema)]
 pub struct Cinema {
@@ -28,6 +31,8 @@ pub struct Cinema {
     pub company_id: CompanyId,
     /// Increases with every change. The `ETag` begins with it.
     pub version: i64,
+    #[serde(flatten)]
+    pub profile: Profile,
 }
 
 /// A cinema in a list.
@@ -57,6 +62,8 @@ pub struct HallSummary {
     pub version: i32,
     /// The number of seats.
     pub capacity: i32,
+    #[serde(flatten)]
+    pub settings: HallSettings,
 }
 
 /// The fields of a new cinema.
@@ -69,8 +76,10 @@ pub struct HallSummary {
 pub struct NewCinema {
     #[schema(min_length = 1, max_length = 200, example = "Lichtburg")]
     pub name: String,
-    #[schema(min_length = 1, max_length = 500, example = "Unter den Linden 1, Berlin")]
-    pub address: String,
+    /// In one line. Without it, it is composed from `postal_address`.
+    #[serde(default, deserialize_with = "present")]
+    #[schema(nullable = false, min_length = 1, max_length = 500, example = "Unter den Linden 1, Berlin")]
+    pub address: Option<String>,
     #[schema(minimum = -90, maximum = 90, example = 52.517)]
     pub latitude: f64,
     #[schema(minimum = -180, maximum = 180, example = 13.389)]
@@ -81,6 +90,14 @@ pub struct NewCinema {
     pub currency: Currency,
     /// The default is the caller's only company, else that of the payment account.
     pub company_id: Option<CompanyId>,
+    /// ISO 3166-1 alpha-2.
+    #[schema(min_length = 2, max_length = 2, example = "DE")]
+    pub country: Option<String>,
+    pub postal_address: Option<PostalAddress>,
+    /// From 1 for Monday, which is the default, to 7 for Sunday.
+    #[schema(minimum = 1, maximum = 7)]
+    pub week_starts_on: Option<u8>,
+    pub show_defaults: Option<ShowDefaults>,
 }
 
 /// The fields to change. Absent fields stay unchanged.
@@ -91,6 +108,7 @@ pub struct CinemaPatch {
     #[serde(deserialize_with = "present")]
     #[schema(nullable = false, min_length = 1, max_length = 200)]
     pub name: Option<String>,
+    /// Another line removes `postal_address`, unless the request has one.
     #[serde(deserialize_with = "present")]
     #[schema(nullable = false, min_length = 1, max_length = 500)]
     pub address: Option<String>,
@@ -111,53 +129,102 @@ pub struct CinemaPatch {
     #[serde(deserialize_with = "present")]
     #[schema(nullable = false)]
     pub company_id: Option<CompanyId>,
+    /// ISO 3166-1 alpha-2.
+    #[serde(deserialize_with = "present")]
+    #[schema(nullable = false, min_length = 2, max_length = 2, example = "DE")]
+    pub country: Option<String>,
+    /// Also replaces `address`, unless the request has one.
+    #[serde(deserialize_with = "present")]
+    #[schema(nullable = false)]
+    pub postal_address: Option<PostalAddress>,
+    /// From 1 for Monday to 7 for Sunday.
+    #[serde(deserialize_with = "present")]
+    #[schema(nullable = false, minimum = 1, maximum = 7)]
+    pub week_starts_on: Option<u8>,
+    /// Replaces all defaults.
+    #[serde(deserialize_with = "present")]
+    #[schema(nullable = false)]
+    pub show_defaults: Option<ShowDefaults>,
 }
 
 /// Deserializes a field that may be absent but not `null`, because no field can be removed.
-fn present<'de, D: Deserializer<'de>, T: Deserialize<'de>>(d: D) -> Result<Option<T>, D::Error> {
+pub fn present<'de, D: Deserializer<'de>, T: Deserialize<'de>>(d: D) -> Result<Option<T>, D::Error> {
     T::deserialize(d).map(Some)
 }
 
 impl CinemaPatch {
     /// Applies the patch to the cinema's present fields.
     pub fn apply_to(self, cinema: &Cinema) -> NewCinema {
+        let profile = cinema.profile.clone();
+        // The line and its parts must not name different places.
+        let (address, postal_address) = match (self.address, self.postal_address) {
+            (line, Some(parts)) => (line, Some(parts)),
+            (Some(line), None) if text::clean(&line) != cinema.address => (Some(line), None),
+            (_, None) => (Some(cinema.address.clone()), profile.postal_address),
+        };
         NewCinema {
             name: self.name.unwrap_or_else(|| cinema.name.clone()),
-            address: self.address.unwrap_or_else(|| cinema.address.clone()),
+            address,
             latitude: self.latitude.unwrap_or(cinema.latitude),
             longitude: self.longitude.unwrap_or(cinema.longitude),
             time_zone: self.time_zone.unwrap_or_else(|| cinema.time_zone.clone()),
             currency: self.currency.unwrap_or(cinema.currency),
             company_id: self.company_id,
+            country: self.country.or(profile.country),
+            postal_address,
+            week_starts_on: self.week_starts_on.or(profile.week_starts_on),
+            show_defaults: self.show_defaults.or(profile.show_defaults),
         }
     }
 }
 
 impl NewCinema {
-    /// `company` applies unless the fields name one.
-    pub fn into_cinema(self, id: CinemaId, region: RegionName, company: CompanyId, version: i64) -> Cinema {
-        let Self { name, address, latitude, longitude, time_zone, currency, company_id } = self;
-        let company_id = company_id.unwrap_or(company);
-        Cinema { id, region, name, address, latitude, longitude, time_zone, currency, company_id, version }
-    }
-
-    /// Validates all fields. Returns them trimmed, with the canonical name of the time zone, or every invalid field.
-    pub fn checked(mut self) -> Result<Self, Problem> {
+    /// Validates all fields. Returns the cinema with trimmed texts and the canonical name of its time zone, or every invalid
+    /// field. `company` applies unless the fields name one.
+    pub fn into_cinema(
+        self,
+        id: CinemaId,
+        region: RegionName,
+        company: CompanyId,
+        version: i64,
+    ) -> Result<Cinema, Problem> {
+        let Self { mut name, mut address, latitude, longitude, time_zone, currency, .. } = self;
+        let Self { company_id, country, postal_address, week_starts_on, show_defaults, .. } = self;
+        let mut profile = Profile { country, postal_address, week_starts_on, show_defaults };
         let mut faults = Vec::new();
-        check_text(&mut faults, "name", &mut self.name, 200);
-        check_text(&mut faults, "address", &mut self.address, 500);
-        check_degrees(&mut faults, "latitude", self.latitude, 90.0);
-        check_degrees(&mut faults, "longitude", self.longitude, 180.0);
-        match canonical_zone(&self.time_zone) {
-            Some(name) => self.time_zone = name,
-            None => faults.push(fault("time_zone", "is not an IANA time zone, such as Europe/Berlin")),
+        check_text(&mut faults, "name", &mut name, 200);
+        match &mut address {
+            Some(line) => check_text(&mut faults, "address", line, 500),
+            None if profile.postal_address.is_some() => {}
+            None => faults.push(fault("address", "is required without `postal_address`")),
         }
+        check_degrees(&mut faults, "latitude", latitude, 90.0);
+        check_degrees(&mut faults, "longitude", longitude, 180.0);
+        let time_zone = canonical_zone(&time_zone).unwrap_or_else(|| {
+            faults.push(fault("time_zone", "is not an IANA time zone, such as Europe/Berlin"));
+            String::new()
+        });
+        profile.check(&mut faults);
         common::http::reject_invalid_fields(faults)?;
-        Ok(self)
+        let composed = profile.postal_address.as_ref().map(|parts| parts.line(profile.country.as_deref()));
+        let (address, company_id) = (address.or(composed).unwrap_or_default(), company_id.unwrap_or(company));
+        Ok(Cinema {
+            id,
+            region,
+            name,
+            address,
+            latitude,
+            longitude,
+            time_zone,
+            currency,
+            company_id,
+            version,
+            profile,
+        })
     }
 }
 
-fn fault(field: &str, message: impl Into<String>) -> FieldError {
+pub fn fault(field: &str, message: impl Into<String>) -> FieldError {
     FieldError { field: field.to_owned(), message: message.into() }
 }
 
@@ -205,22 +272,31 @@ mod tests {
     fn good() -> NewCinema {
         NewCinema {
             name: " Lichtbu\u{308}rg ".into(),
-            address: "Unter den Linden 1".into(),
+            address: Some("Unter den Linden 1".into()),
             latitude: 52.517,
             longitude: 13.389,
             time_zone: "europe/berlin".into(),
             currency: "EUR".parse().unwrap(),
             company_id: None,
+            country: None,
+            postal_address: None,
+            week_starts_on: None,
+            show_defaults: None,
         }
     }
 
+    fn checked(cinema: NewCinema) -> Result<Cinema, Problem> {
+        let region: RegionName = "eu".parse().unwrap();
+        cinema.into_cinema(CinemaId::new(&region), region, CompanyId::FIRST, 1)
+    }
+
     fn fields(cinema: NewCinema) -> Vec<String> {
-        cinema.checked().err().map_or_else(Vec::new, |p| p.errors.into_iter().map(|e| e.field).collect())
+        checked(cinema).err().map_or_else(Vec::new, |p| p.errors.into_iter().map(|e| e.field).collect())
     }
 
     #[test]
     fn a_valid_cinema_is_normalized() {
-        let cinema = good().checked().unwrap();
+        let cinema = checked(good()).unwrap();
         assert_eq!((cinema.name.as_str(), cinema.time_zone.as_str()), ("Lichtbürg", "Europe/Berlin"));
     }
 
@@ -228,7 +304,7 @@ mod tests {
     fn all_invalid_fields_are_reported_together() {
         let bad = NewCinema {
             name: " ".into(),
-            address: "a\0b".into(),
+            address: Some("a\0b".into()),
             latitude: f64::NAN,
             longitude: 180.1,
             time_zone: "Berlin".into(),

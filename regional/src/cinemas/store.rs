@@ -3,11 +3,12 @@
 use common::text::{containing, fold};
 use common::{CinemaId, CompanyId, HallId, RegionName};
 use deadpool_postgres::GenericClient;
-use tokio_postgres::types::ToSql;
+use tokio_postgres::types::{Json, ToSql};
 use tokio_postgres::{Error, Row};
 use uuid::Uuid;
 
 use super::model::{Cinema, HallSummary};
+use super::{HallSettings, Profile};
 use crate::app::App;
 
 const CINEMAS: &str = "cinemas LEFT JOIN cinema_companies ON cinema_id = id";
@@ -20,7 +21,13 @@ pub fn company(app: &App, row: &Row) -> CompanyId {
 
 /// Named, so that a later column does not change the result of a prepared statement.
 const COLUMNS: &str =
-    "id, name, name_key, address, latitude, longitude, time_zone, currency, company_id, version";
+    "id, name, name_key, address, latitude, longitude, time_zone, currency, company_id, version,
+                       (SELECT profile FROM cinema_profiles p WHERE p.cinema_id = id) AS profile";
+
+/// Reads the column `profile` of a join with `cinema_profiles`.
+pub fn profile_of(row: &Row) -> Result<Profile, Error> {
+    Ok(row.try_get::<_, Option<Json<Profile>>>("profile")?.map(|Json(profile)| profile).unwrap_or_default())
+}
 
 fn cinema(app: &App, row: &Row, region: &RegionName) -> Result<Cinema, anyhow::Error> {
     Ok(Cinema {
@@ -34,6 +41,7 @@ fn cinema(app: &App, row: &Row, region: &RegionName) -> Result<Cinema, anyhow::E
         currency: row.try_get::<_, &str>("currency")?.parse()?,
         company_id: company(app, row),
         version: row.try_get("version")?,
+        profile: profile_of(row)?,
     })
 }
 
@@ -55,8 +63,9 @@ pub async fn get(
 pub async fn halls(client: &impl GenericClient, id: CinemaId) -> Result<Vec<HallSummary>, Error> {
     let statement = client
         .prepare_cached(
-            "SELECT h.id, h.name, h.version, l.capacity
+            "SELECT h.id, h.name, h.version, l.capacity, s.settings
              FROM halls h JOIN hall_layouts l ON l.hall_id = h.id AND l.version = h.version
+                          LEFT JOIN hall_settings s ON s.hall_id = h.id
              WHERE h.cinema_id = $1 ORDER BY h.id",
         )
         .await?;
@@ -67,6 +76,7 @@ pub async fn halls(client: &impl GenericClient, id: CinemaId) -> Result<Vec<Hall
             name: row.try_get("name")?,
             version: row.try_get("version")?,
             capacity: row.try_get("capacity")?,
+            settings: HallSettings::of_row(row)?,
         })
     };
     rows.iter().map(hall).collect()

@@ -47,6 +47,47 @@ async fn a_cinema_is_created_read_and_changed() {
 }
 
 #[tokio::test]
+async fn a_cinema_keeps_its_profile_and_one_address() {
+    let test = TestRegion::start(None).await;
+    let mut body = cinema("Rex", 1.0, 1.0);
+    body.as_object_mut().unwrap().remove("address");
+    assert_eq!(test.write("POST", "/v1/cinemas", body.clone()).await.fields(), ["address"]);
+    body["country"] = json!("FR");
+    body["postal_address"] = json!({"street": " 1 Rue Haute", "postal_code": "75002", "city": "Paris"});
+    let created = test.write("POST", "/v1/cinemas", body).await;
+    assert_eq!(created.body["address"], "1 Rue Haute, 75002 Paris", "{}", created.body);
+    let path = format!("/v1/cinemas/{}", created.id());
+    let patch = async |body: Value| test.write("PATCH", &path, body).await;
+
+    let defaults = json!({"advertising_min": 15, "audio_language": "fr"});
+    let changed = patch(json!({"week_starts_on": 3, "show_defaults": defaults})).await.body;
+    assert_eq!((&changed["show_defaults"], &changed["postal_address"]["city"]), (&defaults, &json!("Paris")));
+    assert_eq!(test.get(&path).await.body, changed);
+    assert_eq!(test.get("/v1/cinemas?near=1,1").await.column("country"), ["FR"]);
+    let bad = json!({"postal_address": {"street": "1", "city": " "},
+                     "show_defaults": {"advertising_min": 121, "audio_language": "?"}});
+    let wanted = ["postal_address.city", "show_defaults.advertising_min", "show_defaults.audio_language"];
+    assert_eq!(patch(bad).await.fields(), wanted);
+
+    // A program that knows only the line.
+    assert_eq!(patch(json!({"address": changed["address"]})).await.body, changed);
+    let moved = patch(json!({"address": "2 Rue Basse", "show_defaults": {}})).await.body;
+    assert_eq!((moved.get("postal_address"), moved.get("show_defaults")), (None, None));
+    assert_eq!((&moved["country"], &moved["week_starts_on"]), (&json!("FR"), &json!(3)));
+}
+
+#[tokio::test]
+async fn a_manager_reads_and_checks_the_payment_account() {
+    let test = TestRegion::start(None).await;
+    let path = format!("/v1/cinemas/{}/payment-account", create(&test, "Rex", 1.0, 1.0).await);
+    let token = format!("Bearer {}", test.manager("eu"));
+    let read = test.send("GET", &path, &[("authorization", &token)], None).await.body;
+    assert_eq!((&read["provider"], &read["is_live"]), (&json!("test"), &json!(false)));
+    assert_eq!(test.write("POST", &format!("{path}/check"), json!({})).await.body["outcome"], "unreachable");
+    assert_eq!(test.get(&path).await.status, 401);
+}
+
+#[tokio::test]
 async fn a_repetition_with_its_key_creates_no_second_cinema_or_hall() {
     let test = TestRegion::start(None).await;
     let token = format!("Bearer {}", test.manager("eu"));
@@ -71,7 +112,8 @@ async fn a_cinema_lists_its_halls() {
     let hall = json!({"name": "Hall 1", "grid": {"rows": 2, "seats": 3}});
     let hall = test.write("POST", &format!("{path}/halls"), hall).await;
     let after = test.get_if_none_match(&path, before.etag()).await;
-    let wanted = json!([{"id": hall.body["id"], "name": "Hall 1", "version": 1, "capacity": 6}]);
+    let wanted = json!([{"id": hall.body["id"], "name": "Hall 1", "version": 1, "capacity": 6,
+        "cleaning_min": 20, "attributes": [], "free_seating": false, "retired": false, "revision": 0}]);
     assert_eq!((after.status.as_u16(), &after.body["halls"]), (200, &wanted));
     // The cinema itself has not changed, so a patch with the earlier `ETag` is accepted.
     let patch = test.write_if_match("PATCH", &path, Some(before.etag()), json!({"name": "R"})).await;
@@ -224,6 +266,9 @@ async fn an_invalid_cinema_is_rejected_entirely() {
         ("time_zone", json!("Berlin")),
         ("currency", json!("eur")),
         ("currency", json!("XXX")),
+        ("country", json!("UK")),
+        ("country", json!("de")),
+        ("week_starts_on", json!(0)),
         ("stars", json!(5)),
         ("region", json!("us")),
     ] {

@@ -5,6 +5,7 @@ use common::{CinemaId, Currency, HallId, Problem};
 use super::layout::Layout;
 use super::store;
 use crate::app::{App, db_failed};
+use crate::cinemas::{HallSettings, Profile};
 use crate::records;
 
 /// What a new show copies from its hall and cinema.
@@ -23,6 +24,15 @@ pub struct HallForShow {
     pub currency: Currency,
     pub layout_version: i32,
     pub layout: Layout,
+    pub settings: HallSettings,
+    pub cinema: Profile,
+}
+
+impl HallForShow {
+    /// 422 for a hall that takes no new shows.
+    pub fn require_open(&self) -> Result<(), Problem> {
+        if self.settings.retired { Err(Problem::invalid("hall_id", "the hall is retired")) } else { Ok(()) }
+    }
 }
 
 /// The hall with its present layout, for a new show. `None` if the hall does not exist. The caller must have checked

@@ -5,18 +5,20 @@ use axum::response::Response;
 use common::authz::Authorized;
 use common::http::{Conditions, Json, Path, with_etag};
 use common::problem::ProblemDetails;
-use common::{CinemaId, HallId, Problem};
+use common::{CinemaId, HallId, Problem, UserId};
 use http::{HeaderMap, StatusCode};
 use serde_json::{Value, json};
 
 use super::layout::Layout;
 use super::model::{Hall, NewHall, NewLayout};
+use super::patch::HallPatch;
 use super::record::{HallRecord, LayoutRecord};
 use super::store;
 use crate::app::{App, db_failed};
 use crate::audit::Line;
 use crate::cinemas::created_at;
 use crate::commands::RequestOrigin;
+use crate::journals;
 use crate::records::{self, Change};
 
 /// Add a hall to a cinema
@@ -29,6 +31,8 @@ use crate::records::{self, Change};
     responses(
         (status = 201, description = "Created", body = Hall,
          headers(("ETag" = String), ("Location" = String, description = "its path"))),
+        (status = 409, description = "`upgrade-not-finished`",
+         body = ProblemDetails, content_type = "application/problem+json"),
         (status = 421, description = "`not-owner`: the cinema's home region did not respond",
          body = ProblemDetails, content_type = "application/problem+json"),
     )
@@ -42,10 +46,13 @@ pub async fn create(
     Json(new): Json<NewHall>,
 ) -> Result<Response, Problem> {
     let home = records::home_of(&app, cinema.home_tag(), "cinema")?;
-    let (name, layout) = new.checked()?;
-    let content = format!("{cinema} {name:?} {layout:?}");
+    let (stated, layout) = new.checked()?;
+    let content = format!("{cinema} {stated:?} {layout:?}");
     let id = HallId(records::new_id(&app, authorized.user(), &headers, &content, HallId::new(&home).0));
-    let hall = Hall::new(id, cinema, name, 1, layout.clone());
+    let hall = Hall::new(id, cinema, stated, 1, layout.clone());
+    if hall.settings.stored().is_some() {
+        app.require_version(journals::VERSION)?;
+    }
     let line = Line::new(&home, authorized.user(), origin.address_text(), "hall.create", id.to_string());
     let line = line.after(json!({ "cinema_id": cinema, "name": hall.name, "layout": audited(1, &layout) }));
     let decide = || async {
@@ -77,6 +84,89 @@ pub async fn read(
 ) -> Result<Response, Problem> {
     let (hall, _) = find(&app, id).await?;
     Ok(conditions.answer(hall.version.into(), &hall))
+}
+
+/// Rename, set up or retire a hall
+///
+/// Coming shows take over another name within seconds. The other fields apply to shows that are created later.
+///
+/// Absent fields stay unchanged. Send the `revision` of your copy to reject the change if somebody else has changed the hall
+/// since.
+#[utoipa::path(
+    patch, path = "/v1/halls/{id}", tag = "halls", operation_id = "update_hall",
+    params(("id" = HallId, Path)),
+    request_body = HallPatch,
+    responses(
+        (status = 200, description = "The changed hall", body = Hall, headers(("ETag" = String))),
+        (status = 409, description = "`upgrade-not-finished`",
+         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 412, description = "`precondition-failed`: the hall has another `revision`",
+         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 421, description = "`not-owner`: its home region could not be asked",
+         body = ProblemDetails, content_type = "application/problem+json"),
+    )
+)]
+pub async fn change(
+    State(app): State<App>,
+    authorized: Authorized,
+    origin: RequestOrigin,
+    Path(id): Path<HallId>,
+    Json(mut patch): Json<HallPatch>,
+) -> Result<Response, Problem> {
+    let home = records::home_of(&app, id.home_tag(), "hall")?;
+    let mut faults = Vec::new();
+    patch.check(&mut faults);
+    common::http::reject_invalid_fields(faults)?;
+    let cinema =
+        store::cinema_of(&app, id).await?.ok_or_else(|| records::elsewhere(&app, id.home_tag(), "hall"))?;
+    app.require_version(journals::VERSION)?;
+    let decide = || async {
+        let (before, _) = find(&app, id).await?;
+        let name = patch.name.clone().unwrap_or_else(|| before.name.clone());
+        let settings = patch.apply_to(&before.settings);
+        // Before the revision is compared, so that a repeated request succeeds.
+        if name == before.name && settings == before.settings {
+            return Ok((Change::default(), before));
+        }
+        patch.require_revision(&before.settings)?;
+        let line = Line::new(&home, authorized.user(), origin.address_text(), "hall.update", id.to_string());
+        let line = line.before(audited_settings(&before));
+        let mut after = Hall { name, settings, ..before };
+        after.settings.revision += 1;
+        Ok((Change::default().put(HallRecord::of(&after)).audit(line.after(audited_settings(&after))), after))
+    };
+    let hall = records::change(&app, cinema, decide).await?;
+    Ok(with_etag(StatusCode::OK, hall.version.into(), &hall))
+}
+
+fn audited_settings(Hall { name, settings, .. }: &Hall) -> Value {
+    json!({
+        "name": name, "cleaning_min": settings.cleaning_min, "attributes": settings.attributes,
+        "free_seating": settings.free_seating, "retired": settings.retired,
+    })
+}
+
+/// Deletes the hall with all its layouts. The caller must have made sure that it has no shows.
+pub async fn remove(
+    app: &App,
+    cinema: CinemaId,
+    id: HallId,
+    by: Option<UserId>,
+    address: String,
+) -> Result<(), Problem> {
+    let home = records::home_of(app, id.home_tag(), "hall")?;
+    let line = Line::new(&home, by, address, "hall.delete", id.to_string());
+    let decide = || async {
+        let (hall, _) = find(app, id).await?;
+        if !usize::try_from(hall.version).is_ok_and(|layouts| layouts < show::records::MAX_RECORDS) {
+            return Err(Problem::invalid("id", "the hall has too many layouts to delete; retire it instead"));
+        }
+        let layouts = (1..=hall.version).map(|version| LayoutRecord::key_of(id, version));
+        let change = layouts.fold(Change::default(), Change::delete::<LayoutRecord>);
+        let line = line.clone().before(json!({ "cinema_id": cinema, "name": hall.name }));
+        Ok((change.delete::<HallRecord>(id.to_string()).audit(line), ()))
+    };
+    records::change(app, cinema, decide).await
 }
 
 /// Replace a hall's layout
@@ -117,7 +207,7 @@ pub async fn replace_layout(
         if layout == present {
             return Ok((Change::default(), before));
         }
-        let after = Hall::new(id, cinema, before.name, before.version + 1, layout.clone());
+        let after = Hall::new(id, cinema, (before.name, before.settings), before.version + 1, layout.clone());
         let line = Line::new(&home, authorized.user(), origin.address_text(), "hall.layout", id.to_string());
         let line = line.before(audited(before.version, &present)).after(audited(after.version, &layout));
         Ok((stored(&after, layout).audit(line), after))
@@ -133,9 +223,11 @@ fn audited(version: i32, layout: &Layout) -> Value {
 
 /// The records of a hall with a new version of its layout.
 fn stored(hall: &Hall, layout: Layout) -> Change {
-    let (id, version) = (hall.id, hall.version);
-    let change = Change::default().put(HallRecord { id, name: hall.name.clone(), version });
-    change.put(LayoutRecord { hall_id: id, version, layout })
+    Change::default().put(HallRecord::of(hall)).put(LayoutRecord {
+        hall_id: hall.id,
+        version: hall.version,
+        layout,
+    })
 }
 
 async fn find(app: &App, id: HallId) -> Result<(Hall, Layout), Problem> {

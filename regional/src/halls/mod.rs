@@ -5,6 +5,7 @@ mod for_show;
 mod http;
 pub mod layout;
 pub mod model;
+mod patch;
 mod record;
 mod store;
 #[cfg(test)]
@@ -15,9 +16,11 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 pub use self::for_show::{HallForShow, current};
+pub use self::http::remove;
 use self::record::{HallRecord, LayoutRecord};
 pub use self::store::cinema_of;
 use crate::app::App;
+pub use crate::cinemas::HallSettings;
 use crate::feature::Feature;
 use crate::records::kind;
 
@@ -31,12 +34,13 @@ pub const FEATURE: Feature = Feature {
 const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/cinemas/{id}/halls", Permission::Role("hall", "write")),
     ("GET", "/v1/halls/{id}", Permission::Public),
+    ("PATCH", "/v1/halls/{id}", Permission::Role("hall", "write")),
     ("PUT", "/v1/halls/{id}/layout", Permission::Role("hall", "write")),
 ];
 
 fn routes() -> OpenApiRouter<App> {
     OpenApiRouter::new()
         .routes(routes!(http::create))
-        .routes(routes!(http::read))
+        .routes(routes!(http::read, http::change))
         .routes(routes!(http::replace_layout))
 }

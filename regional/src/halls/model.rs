@@ -5,7 +5,8 @@ use serde::{Deserialize, Serialize};
 use show::{SeatNumber, SeatType};
 
 use super::layout::{Grid, Layout, LayoutRow, LayoutSeat, checked};
-use crate::cinemas::model::check_text;
+use super::patch::HallPatch;
+use crate::cinemas::HallSettings;
 
 /// A hall with its present layout.
 #[derive(Clone, Debug, Serialize, utoipa::ToSchema)]
@@ -20,6 +21,8 @@ pub struct Hall {
     pub rows: Vec<Row>,
     /// The number of seats in all rows.
     pub capacity: usize,
+    #[serde(flatten)]
+    pub settings: HallSettings,
 }
 
 #[derive(Clone, Debug, Serialize, utoipa::ToSchema)]
@@ -46,10 +49,16 @@ pub struct Seat {
 }
 
 impl Hall {
-    pub fn new(id: HallId, cinema_id: CinemaId, name: String, version: i32, layout: Layout) -> Self {
+    pub fn new(
+        id: HallId,
+        cinema_id: CinemaId,
+        (name, settings): (String, HallSettings),
+        version: i32,
+        layout: Layout,
+    ) -> Self {
         let capacity = layout.capacity();
         let rows = layout.rows.into_iter().map(Row::from).collect();
-        Self { id, cinema_id, name, version, rows, capacity }
+        Self { id, cinema_id, name, version, rows, capacity, settings }
     }
 }
 
@@ -81,6 +90,14 @@ pub struct NewHall {
     /// A rectangle of seats.
     #[serde(default)]
     pub grid: Option<Grid>,
+    /// How long a new show occupies the hall after its end. The default is 20.
+    #[schema(minimum = 0, maximum = 240)]
+    pub cleaning_min: Option<u16>,
+    /// Such as `step_free` and `hearing_loop`. Each has at most 40 characters.
+    #[schema(max_items = 12)]
+    pub attributes: Option<Vec<String>>,
+    /// Whether its shows have free seating, unless their request says otherwise.
+    pub free_seating: Option<bool>,
 }
 
 /// A new layout, as `rows` or as `grid`.
@@ -129,16 +146,20 @@ pub struct NewSeat {
 }
 
 impl NewHall {
-    /// Validates all fields. Returns the name and the layout, or every invalid field.
-    pub fn checked(mut self) -> Result<(String, Layout), Problem> {
+    /// Validates all fields. Returns the name with the settings, and the layout, or every invalid field.
+    pub fn checked(self) -> Result<((String, HallSettings), Layout), Problem> {
+        let Self { name, rows, grid, cleaning_min, attributes, free_seating } = self;
+        let mut stated =
+            HallPatch { name: Some(name), cleaning_min, attributes, free_seating, ..HallPatch::default() };
         let mut faults = Vec::new();
-        check_text(&mut faults, "name", &mut self.name, 200);
-        let layout = one_layout(self.rows, self.grid).unwrap_or_else(|of_layout| {
+        stated.check(&mut faults);
+        let layout = one_layout(rows, grid).unwrap_or_else(|of_layout| {
             faults.extend(of_layout);
             Layout::default()
         });
         common::http::reject_invalid_fields(faults)?;
-        Ok((self.name, layout))
+        let settings = stated.apply_to(&HallSettings::default());
+        Ok(((stated.name.unwrap_or_default(), settings), layout))
     }
 }
 

@@ -8,6 +8,7 @@ use super::HallForShow;
 use super::layout::Layout;
 use super::model::Hall;
 use crate::app::{App, db_failed};
+use crate::cinemas::{HallSettings, profile_of};
 
 /// `None` if this region does not have the hall.
 pub async fn cinema_of(app: &App, id: HallId) -> Result<Option<CinemaId>, Problem> {
@@ -25,24 +26,28 @@ pub async fn get(
 ) -> Result<Option<(Hall, Layout)>, tokio_postgres::Error> {
     let statement = client
         .prepare_cached(
-            "SELECT h.cinema_id, h.name, h.version, l.layout
+            "SELECT h.cinema_id, h.name, h.version, l.layout, s.settings
              FROM halls h JOIN hall_layouts l ON l.hall_id = h.id AND l.version = h.version
+                          LEFT JOIN hall_settings s ON s.hall_id = h.id
              WHERE h.id = $1",
         )
         .await?;
     let Some(row) = client.query_opt(&statement, &[&id.0]).await? else { return Ok(None) };
     let Json(layout): Json<Layout> = row.try_get("layout")?;
     let (cinema, name) = (CinemaId(row.try_get("cinema_id")?), row.try_get("name")?);
-    Ok(Some((Hall::new(id, cinema, name, row.try_get("version")?, layout.clone()), layout)))
+    let settings = HallSettings::of_row(&row)?;
+    Ok(Some((Hall::new(id, cinema, (name, settings), row.try_get("version")?, layout.clone()), layout)))
 }
 
 pub async fn for_show(client: &impl GenericClient, id: HallId) -> anyhow::Result<Option<HallForShow>> {
     let statement = client
         .prepare_cached(
             "SELECT h.cinema_id, h.name, h.version, l.layout, c.name AS cinema_name,
-                    c.address AS cinema_address, c.latitude, c.longitude, c.time_zone, c.currency
+                    c.address AS cinema_address, c.latitude, c.longitude, c.time_zone, c.currency, s.settings, p.profile
              FROM halls h JOIN hall_layouts l ON l.hall_id = h.id AND l.version = h.version
                           JOIN cinemas c ON c.id = h.cinema_id
+                          LEFT JOIN hall_settings s ON s.hall_id = h.id
+                          LEFT JOIN cinema_profiles p ON p.cinema_id = c.id
              WHERE h.id = $1",
         )
         .await?;
@@ -60,5 +65,7 @@ pub async fn for_show(client: &impl GenericClient, id: HallId) -> anyhow::Result
         currency: row.try_get::<_, &str>("currency")?.parse()?,
         layout_version: row.try_get("version")?,
         layout,
+        settings: HallSettings::of_row(&row)?,
+        cinema: profile_of(&row)?,
     }))
 }

@@ -129,6 +129,57 @@ async fn a_new_layout_is_a_new_version_and_the_old_one_stays() {
 }
 
 #[tokio::test]
+async fn a_hall_is_renamed_and_retired_without_overwriting_a_colleague() {
+    let test = TestRegion::start(None).await;
+    let body =
+        json!({"name": "1", "grid": {"rows": 1, "seats": 2}, "cleaning_min": 10, "free_seating": true});
+    let created = hall(&test, body).await;
+    let (id, path) = (created.id().parse().unwrap(), format!("/v1/halls/{}", created.id()));
+    let patch = async |body: Value| test.write("PATCH", &path, body).await;
+    let first = json!({"name": " Studio", "attributes": ["step_free", "Sofas", "sofas"], "revision": 0});
+    let changed = patch(first.clone()).await.body;
+    assert_eq!(
+        (&changed["name"], &changed["attributes"]),
+        (&json!("Studio"), &json!(["step_free", "Sofas"]))
+    );
+    assert_eq!(patch(first).await.body, changed, "a repeated request");
+    assert_eq!(patch(json!({"name": "Salon", "revision": 0})).await.code(), "precondition-failed");
+    let bad = patch(json!({"name": "", "cleaning_min": 241, "attributes": [" "]})).await;
+    assert_eq!(bad.fields(), ["name", "cleaning_min", "attributes[0]"]);
+
+    test.write("PUT", &format!("{path}/layout"), json!({"grid": {"rows": 2, "seats": 2}})).await;
+    let open = current(&test.app, id).await.unwrap().unwrap();
+    let HallSettings { cleaning_min, free_seating, revision, .. } = open.settings;
+    assert_eq!((open.hall_name.as_str(), cleaning_min, free_seating, revision), ("Studio", 10, true, 1));
+    assert!(open.require_open().is_ok());
+    assert_eq!(patch(json!({"retired": true, "revision": 1})).await.body, test.get(&path).await.body);
+    assert!(current(&test.app, id).await.unwrap().unwrap().require_open().is_err());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn only_a_hall_without_shows_is_deleted() {
+    let test = TestRegion::start(None).await;
+    let created = hall(&test, json!({"name": "1", "grid": {"rows": 1, "seats": 2}, "cleaning_min": 5})).await;
+    let (id, path) = (created.id().parse().unwrap(), format!("/v1/halls/{}", created.id()));
+    let cinema: CinemaId = created.body["cinema_id"].as_str().unwrap().parse().unwrap();
+    test.write("PUT", &format!("{path}/layout"), json!({"grid": {"rows": 2, "seats": 2}})).await;
+    // A show that is just being created has only its booking.
+    let (show, from) = (common::ShowId::new(&region("eu")), common::clock::now());
+    let booked =
+        crate::shows::Occupancy { hall: id, from, until: from + jiff::SignedDuration::from_hours(9) };
+    crate::shows::book_hall(&test.app, show, booked).await.unwrap();
+    assert_eq!(test.write("DELETE", &path, json!({})).await.code(), "hall-in-use");
+    crate::shows::keep_booking(&test.app, show, None).await;
+
+    assert_eq!(test.write("DELETE", &path, json!({})).await.status, 204);
+    assert!(crate::shows::book_hall(&test.app, show, booked).await.is_err());
+    crate::journals::rewrite(&test.app, cinema.journal()).await.unwrap();
+    assert_eq!(test.get(&path).await.status, 404);
+    assert_eq!(test.write("DELETE", &path, json!({})).await.status, 404);
+    assert_eq!(test.get(&format!("/v1/cinemas/{cinema}")).await.body["halls"], json!([]));
+}
+
+#[tokio::test]
 async fn concurrent_layout_changes_get_distinct_versions() {
     let test = TestRegion::start(None).await;
     let created = hall(&test, json!({"name": "1", "grid": {"rows": 1, "seats": 1}})).await;

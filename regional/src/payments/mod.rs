@@ -22,6 +22,7 @@ mod reconcile;
 mod refund_list;
 mod reversal;
 pub mod saga;
+mod set_up;
 mod small_rest;
 mod stray;
 #[cfg(test)]
@@ -70,6 +71,8 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/payments/{id}/manual-refunds", Permission::Role("refund", "create")),
     ("POST", "/v1/payments/{id}/handout-reversals", Permission::Role("refund", "create")),
     ("GET", "/v1/owed-money", Permission::SignedIn),
+    ("GET", "/v1/cinemas/{id}/payment-account", Permission::Role("cinema", "write")),
+    ("POST", "/v1/cinemas/{id}/payment-account/check", Permission::Role("cinema", "write")),
     // The handler authenticates the provider by its signature.
     ("POST", "/v1/webhooks/payments/{provider}", Permission::Public),
 ];
@@ -85,6 +88,8 @@ fn routes() -> OpenApiRouter<App> {
         .routes(routes!(owed::refund_manually))
         .routes(routes!(reversal::reverse_handout))
         .routes(routes!(owed::list_owed))
+        .routes(routes!(set_up::read))
+        .routes(routes!(set_up::check))
         .routes(routes!(webhook::receive))
 }
 

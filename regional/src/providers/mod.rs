@@ -3,6 +3,7 @@
 //! Invariant: everything that differs between providers is a method of [`Provider`]. This module knows no journal;
 //! `payments` decides which call to make, and what its result means.
 
+mod key_check;
 pub mod payouts;
 mod priority;
 mod status;
@@ -21,6 +22,7 @@ use show::refund_steps::Refunded;
 use show::steps::{Charge, ChargeStatus, ProviderError};
 use show::{Dispute, Owned, Payment};
 
+pub use self::key_check::{KeyCheck, KeyOutcome};
 use self::payouts::{BalanceTransaction, Payout, TEST_ACCOUNT};
 pub use self::priority::Priority;
 pub use self::test_client::HttpProvider;
@@ -161,6 +163,18 @@ pub trait Provider: Send + Sync {
     /// The account that receives the cinema's payments, if this region has its keys.
     fn account_of(&self, _cinema: CinemaId, _company: CompanyId) -> Option<&str> {
         Some(TEST_ACCOUNT)
+    }
+    /// Whether payments into this account move real money.
+    fn is_live(&self, _account: &str) -> bool {
+        false
+    }
+    /// Tries the account's key on a read.
+    async fn check_key(&self, _account: &str) -> KeyCheck {
+        KeyCheck::from(match self.changed(common::clock::now(), None).await {
+            Ok(_) => KeyOutcome::Works,
+            Err(ProviderError::Denied(_)) => KeyOutcome::KeyRefused,
+            Err(_) => KeyOutcome::Unreachable,
+        })
     }
     /// The smallest amount that the provider charges, in minor units.
     fn minimum(&self, _currency: common::Currency) -> i64 {

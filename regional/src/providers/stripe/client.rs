@@ -92,6 +92,16 @@ impl Client {
         })
     }
 
+    /// Reads one item of a list, once. `None` without a response. Metrics ignore it, so that a check causes no alert.
+    pub async fn status_of_list(&self, path: &str) -> Option<StatusCode> {
+        let turn = self.budget().turn(Priority::current(), Instant::now());
+        tokio::time::sleep_until(turn.into()).await;
+        match self.exchange(self.http.get(format!("{}/{path}?limit=1", self.url)), self.timeout).await {
+            Ok(_) => Some(StatusCode::OK),
+            Err(failure) => failure.status,
+        }
+    }
+
     /// All pages of a list.
     pub async fn list<T: DeserializeOwned>(
         &self,

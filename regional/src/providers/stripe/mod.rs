@@ -10,6 +10,7 @@ mod changes;
 mod client;
 mod creation;
 mod disputes;
+mod key_check;
 mod metrics;
 mod objects;
 mod payouts;
@@ -30,7 +31,9 @@ use self::client::{Client, patiently};
 use self::creation::Form;
 use self::objects::{Created, Intent, Refund, Session, WITH_INTENT};
 use super::payouts::{BalanceTransaction, Payout};
-use super::{Changes, ChargeOptions, HOSTED_PAGE, Prepared, Provider, ProviderName, Sale, Target};
+use super::{
+    Changes, ChargeOptions, HOSTED_PAGE, KeyCheck, KeyOutcome, Prepared, Provider, ProviderName, Sale, Target,
+};
 use crate::config::stripe::StripeConfig;
 
 pub struct Stripe {
@@ -121,6 +124,17 @@ impl Provider for Stripe {
 
     fn account_of(&self, cinema: CinemaId, company: CompanyId) -> Option<&str> {
         self.config.account_of(cinema, company)
+    }
+
+    fn is_live(&self, account: &str) -> bool {
+        self.config.accounts.get(account).is_some_and(|account| !account.is_for_tests())
+    }
+
+    async fn check_key(&self, account: &str) -> KeyCheck {
+        match self.clients.get(account) {
+            Some(client) => key_check::run(client).await,
+            None => KeyOutcome::NoAccount.into(),
+        }
     }
 
     fn minimum(&self, currency: common::Currency) -> i64 {

@@ -53,7 +53,9 @@ async fn rows_are_compared_with_the_latest_records() {
     for (damaged, damage) in [
         (journal, "UPDATE cinemas SET latitude = 48.1234567"),
         (journal, "UPDATE cinema_companies SET company_id = gen_random_uuid()"),
+        (journal, "INSERT INTO cinema_profiles SELECT id, '{\"country\": \"FR\"}' FROM cinemas"),
         (journal, "UPDATE halls SET name = 'other'"),
+        (journal, "INSERT INTO hall_settings SELECT id, '{\"retired\": true}' FROM halls"),
         (
             journal,
             "INSERT INTO halls (id, cinema_id, name, version) SELECT gen_random_uuid(), id, '2', 1 FROM cinemas",
