@@ -244,7 +244,7 @@ pub async fn replace(
         after: Some(settings.for_audit(&before)),
         address: &client.address,
     };
-    audit::write(&tx, entry).await?;
+    audit::write_for(&tx, id, entry).await?;
     tx.commit().await?;
     Ok(with_etag(StatusCode::OK, version, &settings.into_shop(id, version)))
 }
