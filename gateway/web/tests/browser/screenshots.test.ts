@@ -75,7 +75,7 @@ walk('the pictures of the staff pages', async () => {
   await post(`/v1/cinemas/${cinema.id}/vouchers`, { discount: { type: 'percent', value: 20 }, uses: 50 });
   await post(`/v1/cinemas/${cinema.id}/gift-cards`, { amount: 2500, paid_with: 'cash' });
 
-  const page = await visitAs('manager', '/staff/shows', DESK);
+  const page = await visitAs('manager', '/staff/shows', { ...DESK, viewport: { width: 1280, height: 860 } });
   await workAt(page, cinema, show.business_date);
   await picture(page, 'programme', page.locator('.block', { hasText: show.title }));
 

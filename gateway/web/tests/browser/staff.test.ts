@@ -6,7 +6,7 @@ import { halls } from '../../src/text/en/halls.ts';
 import { get, post, until } from './api.ts';
 import { check } from './axe.ts';
 import { visitAs, workAt } from './browser.ts';
-import { awkwardProgramme, dayIn, newAddress, newCinema, newShow, sell, unique } from './fixtures.ts';
+import { awkwardProgramme, newAddress, newCinema, newShow, sell, unique } from './fixtures.ts';
 
 const focused = (page: Page, element: Locator) => element.and(page.locator(':focus')).waitFor();
 
@@ -28,36 +28,6 @@ test('a sale at the counter by keyboard alone, from the number of tickets to the
   await focused(page, page.getByRole('button', { name: 'Next sale' }));
   await page.keyboard.press('Enter');
   await focused(page, page.getByRole('spinbutton', { name: /^Adult/ }));
-});
-
-test('a show is created, moved with the mouse and canceled', async () => {
-  const cinema = await newCinema();
-  // The form proposes the film and the prices of this show.
-  await newShow({ cinema });
-  const day = dayIn(30);
-  const page = await visitAs('manager', '/staff/shows');
-  await workAt(page, cinema, day);
-  await page.getByRole('button', { name: 'Add a show', exact: true }).click();
-  await page.locator('.films button').first().click();
-  await page.getByRole('button', { name: 'Create' }).click();
-
-  const block = page.locator('.block').first();
-  await block.filter({ hasText: '20:00' }).waitFor();
-  await page.getByRole('dialog').waitFor({ state: 'detached' });
-  const box = (await block.boundingBox())!;
-  await page.mouse.move(box.x + 20, box.y + 20);
-  await page.mouse.down();
-  await page.mouse.move(box.x - 60, box.y + 20, { steps: 4 });
-  await page.mouse.up();
-  const start = await page.getByLabel('Start').inputValue();
-  assert.ok(start.startsWith(day) && start < `${day}T20:00`, start);
-  await page.getByRole('button', { name: 'Save' }).click();
-  await block.filter({ hasText: start.slice(11) }).click();
-
-  await page.getByText('Cancel this show').click();
-  await page.getByLabel('Reason').fill('The projector is broken.');
-  await page.getByRole('button', { name: 'Cancel the show' }).click();
-  await block.filter({ hasText: 'canceled' }).waitFor();
 });
 
 test('a guest who booked online is found by name, which stays out of the address', async () => {
@@ -149,7 +119,7 @@ test('a hall is drawn, with undo, and saved', async () => {
   await focused(page, page.getByLabel('Name'));
   await page.getByLabel('Name').fill(unique('Hall'));
   await save.click();
-  await page.waitForURL(/\/staff\/halls\/hal_/);
+  await page.getByRole('link', { name: /^Hall / }).click();
   // In the plan and in the preview.
   await until(async () => (await page.getByRole('gridcell', { name: /VIP$/ }).count()) === 2 * 14);
 });
@@ -164,9 +134,9 @@ test('staff pages have no accessibility faults', async () => {
 
   await page.goto('/staff/shows');
   await workAt(page, cinema, day);
-  await page.locator('.block.canceled').waitFor();
+  await page.locator('.lane > .canceled').waitFor();
   await check(page, '/staff/shows');
-  await page.locator('.block.scheduled').first().click();
+  await page.locator('.published > .block').first().dblclick();
   await page.getByRole('dialog').waitFor();
   await check(page, 'dialog of a show');
 

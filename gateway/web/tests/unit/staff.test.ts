@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import type { SeatType, Show, ShowTakings } from '../../src/api/types.ts';
+import type { SeatType, ShowTakings } from '../../src/api/types.ts';
 import { likelyAmounts, parseAmount } from '../../src/staff/frame/amounts.ts';
 import { addDays, dayBounds, instantAt, localTime } from '../../src/staff/frame/days.ts';
 import { covers } from '../../src/staff/frame/grants.ts';
 import { csv } from '../../src/staff/reports/csv.ts';
 import { sumsBy, sumsByDay } from '../../src/staff/reports/takings.ts';
-import { pricesOf } from '../../src/staff/timetable/price-table.ts';
-import { withShow } from '../../src/staff/timetable/scale.ts';
+import { pricesOf } from '../../src/staff/prices/price-table.ts';
 
 test('a role covers the cinemas of its region, its company, or its one cinema while the company has it', () => {
   const rex = { id: 'rex', region: 'eu', company_id: 'ours' };
@@ -92,14 +91,6 @@ test('proposed prices cover the types of all halls', () => {
   ]);
   assert.deepEqual([categories, amounts], [['adult'], { 'standard adult': '10.00', 'vip adult': '20.50' }]);
   assert.deepEqual(pricesOf([]).categories, ['adult', 'child']);
-});
-
-test('a changed show is in the list at once, at its new place', () => {
-  const show = (id: string, starts_at: string) => ({ id, starts_at }) as Show;
-  const shows = [show('a', '2026-12-18T10:00:00Z'), show('b', '2026-12-18T12:00:00Z')];
-  const ids = (shows: Show[]) => shows.map(({ id }) => id);
-  assert.deepEqual(ids(withShow(shows, show('a', '2026-12-18T14:00:00Z'), true)), ['b', 'a']);
-  assert.deepEqual(ids(withShow(shows, show('a', '2026-12-19T14:00:00Z'), false)), ['b']);
 });
 
 test('CSV quotes all texts and contains no formulas', () => {

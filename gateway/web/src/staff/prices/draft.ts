@@ -7,7 +7,7 @@ import { prices as text } from '../../text/prices.ts';
 import { ui } from '../../text/ui.ts';
 import { categoryName } from '../../ui/category.ts';
 import { parseAmount, plainAmount } from '../frame/amounts.ts';
-import { cell } from '../timetable/price-table.ts';
+import { cell } from './price-table.ts';
 import { newKey, type RateDraft, rateDraft, rateOf } from './rates.ts';
 
 export const SEAT_TYPES = Object.keys(ui.seatTypes) as SeatType[];

@@ -2,7 +2,7 @@ import type { ShowFormat } from '../../api/types.ts';
 import { prices as text } from '../../text/prices.ts';
 import { attributeName } from '../../ui/show-facts.tsx';
 import { format } from '../../ui/time.ts';
-import { Prices } from '../timetable/prices.tsx';
+import { Prices } from './amount-table.tsx';
 import { AttributesField } from './attributes-field.tsx';
 import { type RuleDraft, SEAT_TYPES } from './draft.ts';
 import { Choices, Input } from './inputs.tsx';

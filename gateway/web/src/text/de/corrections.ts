@@ -2,7 +2,6 @@ import type { corrections as en } from '../en/corrections.ts';
 
 export const corrections: typeof en = {
   save: 'Speichern',
-  saved: 'Gespeichert. Schon geplante Vorstellungen folgen innerhalb einer halben Minute.',
 
   otherSeat: 'Anderer Platz',
   from: 'Jetziger Platz',
@@ -26,22 +25,4 @@ export const corrections: typeof en = {
   send: 'Mail senden',
   sent: 'Die Mail ist unterwegs.',
   willFollow: 'Die Adresse ist berichtigt.',
-
-  terms: 'Preise und Höchstzahl',
-  termsMeans: 'Für Tickets, die ab jetzt verkauft werden. Bestehende Buchungen behalten ihren Preis.',
-
-  conflicts: 'Diese Vorstellungen überschneiden sich',
-  conflictsMeans: 'Ein Film ist länger als bei der Planung. Verlegen Sie eine der Vorstellungen.',
-  overlap: (hall, first, second, minutes) => `${hall}: ${second} beginnt ${minutes} min zu früh nach ${first}`,
-
-  cinema: 'Name, Adresse und Zeitzone',
-  name: 'Name',
-  street: 'Adresse',
-  timeZone: 'Zeitzone',
-  timeZoneHint:
-    'Geplante Vorstellungen beginnen im selben Moment. Ändert sich ihre Ortszeit, bekommen alle mit Ticket eine Mail.',
-  film: 'Film berichtigen',
-  title: 'Titel',
-  length: 'Länge in Minuten',
-  lengthHint: 'Gilt für alle Kinos. Vorstellungen, die nicht mehr passen, nennt der Spielplan.',
 };

@@ -1,8 +1,7 @@
-// Corrections of bookings, shows, cinemas and films by staff.
+// Corrections of bookings by staff.
 
 export const corrections = {
   save: 'Save',
-  saved: 'Saved. Shows that are already planned follow within half a minute.',
 
   otherSeat: 'Other seat',
   from: 'Present seat',
@@ -26,23 +25,4 @@ export const corrections = {
   send: 'Send the mail',
   sent: 'The mail is on its way.',
   willFollow: 'The address is corrected.',
-
-  terms: 'Prices and seat limit',
-  termsMeans: 'For tickets that are sold from now on. Existing bookings keep their price.',
-
-  conflicts: 'These shows overlap',
-  conflictsMeans: 'A film is longer than it was when they were planned. Give one of them another time.',
-  overlap: (hall: string, first: string, second: string, minutes: number) =>
-    `${hall}: ${second} begins ${minutes} min too early after ${first}`,
-
-  cinema: 'Name, address and time zone',
-  name: 'Name',
-  street: 'Address',
-  timeZone: 'Time zone',
-  timeZoneHint:
-    'Planned shows begin at the same moment. If their local time is another one then, everybody with a ticket gets a mail.',
-  film: 'Correct the film',
-  title: 'Title',
-  length: 'Length in minutes',
-  lengthHint: 'Applies to all cinemas. Shows that no longer fit are listed in the timetable.',
 };

@@ -52,7 +52,8 @@ async function workWithout(cinema: Cinema): Promise<void> {
   await workAt(page, cinema, dayIn(3));
   await page.getByRole('button', { name: 'Add a show', exact: true }).click();
   await page.locator('.films button').first().click();
-  await page.getByRole('button', { name: 'Create' }).click();
+  await page.getByRole('button', { name: 'Add to the plan' }).click();
+  await page.getByRole('button', { name: 'Publish 1 change' }).click();
   await page.getByText('This has to wait until your cinema’s region is reachable again').waitFor();
 }
 

@@ -1,5 +1,5 @@
 import type { SeatType } from '../../api/types.ts';
-import { timetable as text } from '../../text/timetable.ts';
+import { amounts as text } from '../../text/amounts.ts';
 import { ui } from '../../text/ui.ts';
 import { cell, type PriceTable } from './price-table.ts';
 

@@ -2,7 +2,7 @@
 
 import { Problem } from '../../api/problem.ts';
 import type { Price, SeatType, Show, Terms } from '../../api/types.ts';
-import { timetable as text } from '../../text/timetable.ts';
+import { amounts as text } from '../../text/amounts.ts';
 import { ui } from '../../text/ui.ts';
 import { parseAmount, plainAmount } from '../frame/amounts.ts';
 
