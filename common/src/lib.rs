@@ -38,7 +38,7 @@ pub mod webhook_signature;
 pub use boottime::BootTime;
 pub use types::ids::*;
 pub use types::{Amount, Currency, FieldError, Money, Problem, ProblemCode, RegionName};
-pub use types::{clock, ids, money, problem, problem_codes, region, text, version};
+pub use types::{clock, ids, money, places, problem, problem_codes, region, text, version};
 
 /// The error codes that any service may return.
 pub fn shared_problem_codes() -> Vec<ProblemCode> {

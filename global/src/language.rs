@@ -60,6 +60,7 @@ pub struct Texts {
     pub show_canceled: Notice,
     pub show_rescheduled: Notice,
     pub seats_moved: Notice,
+    pub hall_changed: Notice,
     pub tickets_exchanged: Notice,
     pub order_canceled: Notice,
     pub order_refunded: Notice,
@@ -128,6 +129,9 @@ pub struct Parts {
     pub previous_in_mail: String,
     pub previous_in_message: String,
     pub more_seats: String,
+    pub new_time: String,
+    pub places: String,
+    pub wheelchair_places: String,
     pub total: String,
     pub tickets_link: String,
     pub tickets_in_account: String,
@@ -149,6 +153,7 @@ pub struct Details {
     pub valid_seats: String,
     pub void_seats: String,
     pub full_refund: String,
+    pub full_refund_after_move: String,
     /// For a canceled show, if the region states no amounts.
     pub all_goes_back: String,
 }

@@ -23,7 +23,9 @@ pub mod forward;
 mod gift_codes;
 pub mod global_feed;
 mod guests;
+mod hall_removal;
 pub mod halls;
+mod imports;
 pub mod journals;
 #[cfg(test)]
 mod layers;
@@ -49,6 +51,7 @@ pub mod reservations;
 mod rights;
 mod sales;
 mod search_keys;
+mod seating;
 mod service;
 mod shifts;
 pub mod shows;

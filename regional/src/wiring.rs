@@ -11,9 +11,9 @@ use crate::app::{App, AppDeps, Hooks, States};
 use crate::feature::Feature;
 use crate::record_kinds::Kinds;
 use crate::{
-    audit, cinemas, companies, exchanges, forward, gift_codes, guests, halls, journals, means, movies,
-    notices, operators, payments, price_cards, problems, programme, projection, rebuild, records, reports,
-    reservations, search_keys, shifts, shows, tickets,
+    audit, cinemas, companies, exchanges, forward, gift_codes, guests, hall_removal, halls, imports,
+    journals, means, movies, notices, operators, payments, price_cards, problems, programme, projection,
+    rebuild, records, reports, reservations, search_keys, shifts, shows, tickets,
 };
 
 /// In the order in which their routes are merged.
@@ -27,12 +27,15 @@ pub const FEATURES: &[Feature] = &[
     price_cards::FEATURE,
     halls::FEATURE,
     shows::FEATURE,
+    crate::seating::FEATURE,
+    hall_removal::FEATURE,
     programme::FEATURE,
     gift_codes::FEATURE,
     reservations::FEATURE,
     exchanges::FEATURE,
     payments::FEATURE,
     tickets::FEATURE,
+    imports::FEATURE,
     guests::FEATURE,
     shifts::FEATURE,
     operators::FEATURE,

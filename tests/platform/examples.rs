@@ -127,6 +127,12 @@ async fn create_show(examples: &mut Examples, admin: &Client) -> String {
     let cinema = text(&examples.send(admin, "create_cinema", "", &[]).await, "id");
     examples.send(admin, "update_cinema", &cinema, &[]).await;
     examples.send(admin, "replace_price_card", &cinema, &[]).await;
+    for name in ["import_programme", "import_gift_cards", "import_tickets"] {
+        for import in examples.requests(admin, name, &cinema, &[]) {
+            let report = import.await.ok(200);
+            assert_eq!((&report["total"], &report["missing"]), (&json!(1), &json!([])), "{name}: {report}");
+        }
+    }
     let hall = text(&examples.send(admin, "create_hall", &cinema, &[]).await, "id");
     let ids = [("hall_id", hall.as_str()), ("movie_id", movie.as_str())];
     let show = text(&examples.send(admin, "create_show", "", &ids).await, "id");
@@ -142,6 +148,12 @@ async fn create_show(examples: &mut Examples, admin: &Client) -> String {
     for name in ["change_show", "block_seats", "unblock_seats"] {
         examples.send(admin, name, &show, &[]).await;
     }
+    // Another show, because later examples need the seats of this one.
+    let mut other = examples.json("create_show").clone();
+    let later = text(&other, "starts_at").replace("-12-18T", "-12-27T");
+    (other["hall_id"], other["movie_id"], other["starts_at"]) = (json!(hall), json!(movie), json!(later));
+    let other = text(&admin.post_once("/v1/shows", other).await.ok(201), "id");
+    examples.send(admin, "change_hall", &other, &[("hall_id", &hall)]).await;
     for name in ["list_movies", "list_cinemas", "list_shows", "get_takings"] {
         examples.send(admin, name, &cinema, &[]).await;
     }

@@ -7,6 +7,7 @@ mod age_rating;
 pub mod clock;
 pub mod ids;
 pub mod money;
+pub mod places;
 pub mod problem;
 pub mod problem_codes;
 pub mod problems;

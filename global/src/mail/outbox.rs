@@ -35,7 +35,7 @@ pub enum Kind {
 }
 
 impl Kind {
-    pub const ALL: [Self; 17] = [
+    pub const ALL: [Self; 18] = [
         Self::Verify,
         Self::Reset,
         Self::PasswordChanged,
@@ -49,6 +49,7 @@ impl Kind {
         Self::Notice(notices::Kind::ShowCanceled),
         Self::Notice(notices::Kind::ShowRescheduled),
         Self::Notice(notices::Kind::SeatsMoved),
+        Self::Notice(notices::Kind::HallChanged),
         Self::Notice(notices::Kind::TicketsExchanged),
         Self::Notice(notices::Kind::OrderCanceled),
         Self::Notice(notices::Kind::OrderRefunded),

@@ -26,11 +26,12 @@ pub async fn attachments(stored: Option<String>) -> Result<Vec<SinglePart>, Send
 
 fn draw(stored: &str) -> anyhow::Result<Vec<SinglePart>> {
     let tickets: Vec<(String, String)> = serde_json::from_str(stored)?;
-    let attach = |(seat, token): &(String, String)| {
+    let attach = |(number, (seat, token)): (u32, &(String, String))| {
+        let seat = if common::places::is_anonymous(seat) { format!("ticket-{number}") } else { seat.clone() };
         let name: String =
             seat.chars().take(MAX_NAME_CHARS).map(|c| if c.is_alphanumeric() { c } else { '-' }).collect();
         Ok(Attachment::new(format!("{name}.png"))
             .body(common::qr::png(token)?, ContentType::parse("image/png")?))
     };
-    tickets.iter().map(attach).collect()
+    (1..).zip(&tickets).map(attach).collect()
 }

@@ -19,7 +19,7 @@ pub(super) fn paragraphs(texts: &Texts, valid: &ValidNotice<'_>) -> String {
                 show(texts, details),
                 food(texts, valid.kind, details),
                 money(texts, valid, details),
-                tickets(texts, details),
+                tickets(texts, valid.kind, details),
             ]
         }
         None if valid.kind == Kind::ShowCanceled => vec![vec![texts.details.all_goes_back.clone()]],
@@ -73,7 +73,7 @@ fn refund(texts: &Texts, refund: &Refund, own_reference: &str) -> String {
     fill(text, &[("amount", &line(&refund.amount)), ("reference", &line(reference))])
 }
 
-fn tickets(texts: &Texts, details: &Details) -> Vec<String> {
+fn tickets(texts: &Texts, kind: Kind, details: &Details) -> Vec<String> {
     let words = &texts.details;
     let lists = [(&words.void_seats, &details.void_seats), (&words.valid_seats, &details.valid_seats)];
     let named = lists.into_iter().filter(|(_, names)| !names.is_empty());
@@ -81,7 +81,7 @@ fn tickets(texts: &Texts, details: &Details) -> Vec<String> {
         named.map(|(text, names)| fill(text, &[("seats", &seats(texts, names, MAX_MAIL_SEATS))])).collect();
     if !details.full_refund_until_local.is_empty() {
         lines.push(fill(
-            &words.full_refund,
+            if kind == Kind::HallChanged { &words.full_refund_after_move } else { &words.full_refund },
             &[("time", &local_time(texts, &details.full_refund_until_local))],
         ));
     }

@@ -29,6 +29,7 @@ pub enum Kind {
     ShowCanceled,
     ShowRescheduled,
     SeatsMoved,
+    HallChanged,
     TicketsExchanged,
     OrderCanceled,
     OrderRefunded,
@@ -36,11 +37,12 @@ pub enum Kind {
 }
 
 impl Kind {
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 9] = [
         Self::OrderConfirmed,
         Self::ShowCanceled,
         Self::ShowRescheduled,
         Self::SeatsMoved,
+        Self::HallChanged,
         Self::TicketsExchanged,
         Self::OrderCanceled,
         Self::OrderRefunded,
@@ -52,6 +54,7 @@ impl Kind {
             Self::OrderConfirmed => "order_confirmed",
             Self::ShowCanceled => "show_canceled",
             Self::ShowRescheduled => "show_rescheduled",
+            Self::HallChanged => "hall_changed",
             Self::SeatsMoved => "seats_moved",
             Self::TicketsExchanged => "tickets_exchanged",
             Self::OrderCanceled => "order_canceled",

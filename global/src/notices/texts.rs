@@ -1,6 +1,7 @@
 //! Composes notices about orders: a text message that mostly fits into 160 characters, and a mail with a link to
 //! the tickets. The words are in `texts/*.toml`.
 
+use common::places::{is_anonymous, is_wheelchair_place};
 use common::proto::notices::Notice;
 use jiff::civil::DateTime;
 
@@ -19,6 +20,7 @@ pub fn of_kind(texts: &'static Texts, kind: Kind) -> &'static language::Notice {
         Kind::OrderConfirmed => &texts.order_confirmed,
         Kind::ShowCanceled => &texts.show_canceled,
         Kind::ShowRescheduled => &texts.show_rescheduled,
+        Kind::HallChanged => &texts.hall_changed,
         Kind::SeatsMoved => &texts.seats_moved,
         Kind::TicketsExchanged => &texts.tickets_exchanged,
         Kind::OrderCanceled => &texts.order_canceled,
@@ -34,6 +36,7 @@ pub fn message(texts: &'static Texts, valid: &ValidNotice<'_>) -> String {
         ("title", name(&notice.title)),
         ("time", local_time(texts, &notice.starts_at_local)),
         ("cinema", name(&notice.cinema)),
+        ("hall", name(hall(notice))),
         ("seats", seats(texts, &notice.seats, MAX_SEATS)),
         ("old_seats", seats(texts, &notice.was_seats, MAX_SEATS)),
         ("previous", previous_time(texts, notice, &texts.parts.previous_in_message)),
@@ -70,16 +73,22 @@ pub fn mail(texts: &'static Texts, valid: &ValidNotice<'_>, link_url: &str) -> S
         ("title", line(&notice.title)),
         ("time", local_time(texts, &notice.starts_at_local)),
         ("cinema", line(&notice.cinema)),
+        ("hall", line(hall(notice))),
         ("seats", seats(texts, &notice.seats, MAX_MAIL_SEATS)),
         ("old_seats", seats(texts, &notice.was_seats, MAX_MAIL_SEATS)),
         ("previous", previous_time(texts, notice, &texts.parts.previous_in_mail)),
         ("reference", reference),
+        ("new_time", previous_time(texts, notice, &texts.parts.new_time)),
         ("tickets", tickets),
         ("total", total),
         ("old_show", old_show(texts, notice)),
         ("details", details::paragraphs(texts, valid)),
     ];
     fill_all(&of_kind(texts, valid.kind).body, &values)
+}
+
+fn hall(notice: &Notice) -> &str {
+    notice.details.as_ref().map_or("", |details| details.hall.as_str())
 }
 
 /// The film and the time of the tickets that were given back in an exchange, if they are known.
@@ -127,6 +136,16 @@ fn previous_time(texts: &Texts, notice: &Notice, template: &str) -> String {
 }
 
 pub(super) fn seats(texts: &Texts, names: &[String], most: usize) -> String {
+    if names.iter().all(|name| is_anonymous(name)) {
+        let wheelchairs = names.iter().filter(|name| is_wheelchair_place(name)).count();
+        let counts =
+            [(&texts.parts.places, names.len() - wheelchairs), (&texts.parts.wheelchair_places, wheelchairs)];
+        let counted = counts.into_iter().filter(|(_, count)| *count > 0);
+        return counted
+            .map(|(text, count)| fill(text, &[("count", &count.to_string())]))
+            .collect::<Vec<_>>()
+            .join(", ");
+    }
     let named: Vec<String> = names.iter().take(most).map(|name| truncate(name, MAX_NAME_CHARS)).collect();
     let named = named.join(" ");
     match names.len().saturating_sub(most) {
@@ -217,7 +236,11 @@ mod tests {
                 Kind::ShowCanceled | Kind::OrderCanceled | Kind::OrderRefunded | Kind::RefundOwed
             );
             assert_eq!(text.contains(&link), !is_loss, "{text}");
-            assert_eq!(text.contains("2027-02-28 18:00"), kind == Kind::ShowRescheduled, "{text}");
+            assert_eq!(
+                text.contains("2027-02-28 18:00"),
+                matches!(kind, Kind::ShowRescheduled | Kind::HallChanged),
+                "{text}"
+            );
             assert_eq!(
                 text.contains("\nTotal: 21.90 EUR\n"),
                 matches!(kind, Kind::OrderConfirmed | Kind::TicketsExchanged),
@@ -288,6 +311,15 @@ mod tests {
             Details { facts, ..Details::default() },
         );
         assert!(text.contains("\n\nReizarme Vorstellung\nWith a talk\n\n"), "{text}");
+    }
+
+    #[test]
+    fn a_move_names_the_hall_and_places_are_counted() {
+        let details = Some(Details { hall: "Blue".into(), ..Details::default() });
+        let seats = ["#7", "#8", "#W1"].map(String::from).into();
+        let moved = Notice { details, seats, ..notice(Kind::HallChanged) };
+        let text = mail(english(), &ValidNotice::parse(&moved).unwrap(), "");
+        assert!(text.contains("Hall: Blue\nSeats: 2 x free seating, 1 x wheelchair place\n"), "{text}");
     }
 
     #[test]

@@ -54,7 +54,8 @@ pub enum Fault {
 /// Reads a journal entry by entry.
 #[derive(Default)]
 pub struct Ledger {
-    seats_of_hall: u32,
+    /// The seats of the present hall.
+    hall: std::ops::Range<u32>,
     canceled: bool,
     is_draft: bool,
     orders: orders::Orders,
@@ -108,6 +109,9 @@ impl Ledger {
                 self.order_event(event);
                 self.event(event, group.at);
             }
+            if group.events.iter().any(|event| matches!(event, Event::HallChanged(_))) {
+                self.nobody_stays_behind();
+            }
             for (order, change) in changes {
                 self.check_change(order, &change);
             }
@@ -146,8 +150,7 @@ impl Ledger {
             // `check_change` reads the credits of a whole record.
             Event::Credited { .. } => {}
             Event::Created(facts) => {
-                let seats: usize = facts.rows.iter().map(|row| row.seats.len()).sum();
-                self.seats_of_hall = u32::try_from(seats).unwrap_or(u32::MAX);
+                self.enter_hall(&facts.rows);
                 self.is_draft = facts.details.visibility == show::Visibility::Draft;
             }
             Event::DetailsChanged(change) => {
@@ -163,6 +166,8 @@ impl Ledger {
             Event::Reserved { reservation, seats, .. } => self.reserved(*reservation, seats),
             Event::TicketsImported { reservation, tickets } => self.imported(*reservation, tickets),
             Event::SeatsChanged { reservation, seats, .. } => self.seats_changed(*reservation, seats),
+            Event::HallChanged(change) => self.enter_hall(&change.rows),
+            Event::Reseated { reservation, moves, .. } => self.reseated(*reservation, moves),
             Event::SeatsMoved { reservation, moves, .. } => self.seats_moved(*reservation, moves),
             Event::ConfirmationRequested { reservation, .. } => self.live(*reservation, "is confirmed"),
             Event::Extended { reservation, .. } => self.live(*reservation, "is extended"),

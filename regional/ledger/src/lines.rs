@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use show::{CommandRecord, Credit, Event, LineId, OrderedItem, SeatMove};
+use show::{CommandRecord, Credit, Event, LineId, OrderedItem};
 use types::ReservationId;
 
 use crate::orders::{Placed, Position};
@@ -70,10 +70,10 @@ impl Placed {
         self.lines = Some(lines);
     }
 
-    pub(crate) fn move_lines(&mut self, moves: &[SeatMove]) {
+    pub(crate) fn move_lines(&mut self, moves: &[(u32, u32)]) {
         for limit in self.lines.iter_mut().flatten() {
             if let LineId::Ticket { seat } | LineId::Fee { seat: Some(seat), .. } = &mut limit.line {
-                *seat = moves.iter().find(|moved| moved.from == *seat).map_or(*seat, |moved| moved.to);
+                *seat = moves.iter().find(|(from, _)| *from == *seat).map_or(*seat, |(_, to)| *to);
             }
         }
     }

@@ -180,6 +180,11 @@ impl Ledger {
             }
             Event::SeatsMoved { reservation, moves, .. } => {
                 if let Some(placed) = self.orders.placed.get_mut(reservation) {
+                    placed.move_lines(&moves.iter().map(|moved| (moved.from, moved.to)).collect::<Vec<_>>());
+                }
+            }
+            Event::Reseated { reservation, moves, .. } => {
+                if let Some(placed) = self.orders.placed.get_mut(reservation) {
                     placed.move_lines(moves);
                 }
             }

@@ -1,6 +1,6 @@
 //! Which reservation has which seat, and which tickets were admitted.
 
-use show::{Cancellation, ReservationStatus, ScanPurpose, SeatLine, SeatMove};
+use show::{Cancellation, PlanRow, ReservationStatus, ScanPurpose, SeatLine, SeatMove};
 use types::{PaymentId, ReservationId, TicketId};
 
 use crate::{Fault, Ledger};
@@ -111,6 +111,31 @@ impl Ledger {
         }
     }
 
+    /// The seats of a hall are numbered after those of the one before, whose blocks end.
+    pub(crate) fn enter_hall(&mut self, rows: &[PlanRow]) {
+        let seats: usize = rows.iter().map(|row| row.seats.len()).sum();
+        self.hall = self.hall.end..self.hall.end.saturating_add(u32::try_from(seats).unwrap_or(u32::MAX));
+        self.holders.retain(|_, holder| *holder != Holder::Block);
+    }
+
+    pub(crate) fn reseated(&mut self, id: ReservationId, moves: &[(u32, u32)]) {
+        self.live(id, "is reseated");
+        for (from, to) in moves {
+            let last = self.booking(id).seats.len();
+            let (place, price) = self.free(id, *from).unwrap_or((last, 0));
+            self.hold(id, *to);
+            self.booking(id).seats.insert(place, (*to, price));
+        }
+    }
+
+    pub(crate) fn nobody_stays_behind(&mut self) {
+        let is_behind = |booking: &Booking| booking.seats.iter().any(|(seat, _)| !self.hall.contains(seat));
+        let behind = self.bookings.iter().find(|(_, booking)| is_behind(booking)).map(|(id, _)| *id);
+        if let Some(id) = behind {
+            self.wrong(Fault::SeatTwice, format!("{id} keeps a seat in the hall that the show has left"));
+        }
+    }
+
     pub(crate) fn lapsed(&mut self, id: ReservationId) {
         self.live(id, "lapses");
         if self.has_open_payment(id) {
@@ -195,7 +220,7 @@ impl Ledger {
     }
 
     fn hold(&mut self, id: ReservationId, seat: u32) {
-        if seat >= self.seats_of_hall {
+        if !self.hall.contains(&seat) {
             self.wrong(Fault::Fold, format!("{id}: there is no seat {seat}"));
         }
         if let Some(holder) = self.holders.insert(seat, Holder::Reservation(id)) {

@@ -146,6 +146,8 @@ impl Show {
 
             Event::Blocked { seats, reason } => self.blocked(seats, reason)?,
             Event::Unblocked { seats } => self.unblocked(seats)?,
+            Event::HallChanged(change) => self.hall_changed(change),
+            Event::Reseated { reservation, moves, .. } => self.reseated(*reservation, moves)?,
             Event::SeatsMoved { reservation, moves, .. } => self.seats_moved(*reservation, moves)?,
 
             Event::Reserved { reservation, seats, expires_at, .. } => {

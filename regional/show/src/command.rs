@@ -66,6 +66,14 @@ pub enum Command {
     /// Ends the reservations whose deadline has passed.
     ExpireDue,
     Book(Box<BookCommand>),
+    /// Only for books. Leaves out the cards that cannot be imported.
+    ImportCards(Vec<crate::imports::OldCard>),
+    /// Imports some of the tickets that can be imported; repeat it until it changes nothing. The tickets' ids are derived
+    /// from `chance`.
+    ImportTickets {
+        sales: std::sync::Arc<[crate::imports::OldSale]>,
+        chance: u32,
+    },
     Voucher(VoucherCommand),
     /// Only for journals of records, which take no other command.
     Store(Box<crate::records::Store>),
@@ -80,6 +88,7 @@ pub enum Command {
     /// The present data of the show's cinema and film. Fields that equal the show's change nothing.
     CorrectFacts(CorrectableFacts),
     MoveSeats(MoveSeats),
+    ChangeHall(Box<crate::ChangeHall>),
     Exchange(Box<ExchangeCommand>),
     /// Sends the confirmation of a paid reservation again. `contact` replaces the reservation's contact first.
     RequestConfirmation {

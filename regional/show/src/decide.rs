@@ -33,6 +33,9 @@ pub fn decide_at(show: &Show, request: &CommandRequest, now: Timestamp, version:
             let event = show.book.as_ref().and_then(|book| book.decide(**command, now));
             Ok(event.into_iter().map(|event| Event::Book(Box::new(event))).collect())
         }
+        Command::ImportCards(cards) => {
+            show.book.as_ref().map(|book| book.import(cards)).ok_or(Refusal::WrongState("a show is no book"))
+        }
         _ if show.book.is_some() => Err(Refusal::WrongState("this id does not belong to a show")),
 
         Command::Store(_) => Err(Refusal::WrongState("a show holds no records")),
@@ -44,6 +47,7 @@ pub fn decide_at(show: &Show, request: &CommandRequest, now: Timestamp, version:
 
         Command::Block { seats, reason } => seating::block(show, seats, reason),
         Command::Unblock { seats } => seating::unblock(show, seats),
+        Command::ChangeHall(command) => seating::change_hall(show, command, by, now, version),
         Command::MoveSeats(command) => seating::move_seats(show, command, by, now),
 
         Command::Reserve(command) => orders::reserve(show, command, 0, by, now),
@@ -52,6 +56,9 @@ pub fn decide_at(show: &Show, request: &CommandRequest, now: Timestamp, version:
         Command::HandOutItems { reservation } => orders::hand_out(show, *reservation, by),
         Command::Cancel(command) => orders::cancel(show, command, by, now, version),
         Command::CancelItems(command) => orders::cancel_items(show, command, by),
+        Command::ImportTickets { sales, chance } => {
+            crate::imports::tickets::import(show, sales, *chance, now)
+        }
         Command::ExpireDue => Ok(orders::due(show, now)),
         Command::RequestConfirmation { reservation, contact } => {
             orders::request_confirmation(show, *reservation, contact.as_ref())

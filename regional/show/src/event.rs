@@ -278,6 +278,17 @@ written_and_read! {
             moves: Vec<SeatMove>,
             reason: String,
         },
+        /// The show has other seats, none of them blocked. The same record reseats or cancels every reservation.
+        HallChanged(Box<crate::HallChange>),
+        /// A held or paid reservation got seats in the new hall. Its tickets stay valid.
+        Reseated {
+            reservation: ReservationId,
+            /// Each old seat with its new one.
+            moves: Vec<(u32, u32)>,
+            /// For the customer, hall and seats are as before.
+            #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+            is_unnoticed: bool,
+        },
         /// The reservation replaces other tickets. Their value counts towards its total.
         ExchangeStarted {
             reservation: ReservationId,

@@ -77,6 +77,12 @@ impl Event {
             Self::DetailsChanged(_) | Self::FilmChanged(_) => Facts::SHOW.audited().since(PROGRAMME),
 
             Self::Blocked { .. } | Self::Unblocked { .. } => Facts::NONE.audited(),
+            Self::HallChanged(_) => Facts::SHOW.audited().since(PROGRAMME),
+            Self::Reseated { reservation, is_unnoticed, .. } => {
+                Facts { causes_notices: !is_unnoticed, ..Facts::of_reservation(*reservation) }
+                    .audited_if(!is_unnoticed)
+                    .since(PROGRAMME)
+            }
             Self::SeatsMoved { reservation, .. } => Facts::of_reservation(*reservation).audited().notifies(),
 
             Self::Reserved { reservation, seats, waived, .. } => {
@@ -314,7 +320,7 @@ impl Command {
             | Self::RaiseDue { .. }
             | Self::CancelRest { .. } => plain,
 
-            Self::Block { .. } | Self::Unblock { .. } | Self::MoveSeats(_) => plain,
+            Self::Block { .. } | Self::Unblock { .. } | Self::MoveSeats(_) | Self::ChangeHall(_) => plain,
 
             Self::Reserve(_)
             | Self::HandOutItems { .. }

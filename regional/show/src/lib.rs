@@ -75,8 +75,10 @@ pub use pricing::{
 };
 pub use refusals::Refusal;
 pub use seating::{
-    Category, MoveSeats, Place, Plan, PlanRow, PlanSeat, Row, Seat, SeatMove, SeatNumber, SeatSelection,
-    SeatState, SeatStatus, SeatType, Spot, best_seats, neighbours, seat_name,
+    Category, ChangeHall, HallChange, MoveSeats, Place, Plan, PlanRow, PlanSeat, Row, Seat, SeatMove,
+    SeatNumber, SeatSelection, SeatState, SeatStatus, SeatType, ShowHall, Spot, anonymous_rows, best_seats,
+    neighbours, prices_for, seat_name, seat_types,
 };
 pub use snapshot::SNAPSHOT_FORMAT;
 pub use state::{Show, ShowStatus};
+pub use types::places::{ANY_PLACE, ANY_WHEELCHAIR_PLACE, is_anonymous};

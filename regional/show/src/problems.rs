@@ -18,6 +18,12 @@ pub const CODES: &[ProblemCode] = &[
         "Refuse the entry, or let staff check who holds the ticket.",
     ),
     ProblemCode::new(
+        "bookings-do-not-fit",
+        &[409],
+        "The hall to which the show would move has too few seats or wheelchair places for the `reservations`.",
+        "Choose another hall, or list these reservations in `cancel`.",
+    ),
+    ProblemCode::new(
         "canceled",
         &[409],
         "The ticket was canceled and is no longer valid.",

@@ -24,6 +24,8 @@ pub enum Refusal {
     /// The terms have no food or drink with this code.
     UnknownItem(String),
     NoSeats,
+    /// The request is for any place, but the show has numbered seats.
+    SeatNotNamed,
     /// Fewer seats are free than [`crate::SeatSelection::Best`] requests.
     NotEnoughSeats {
         free: usize,
@@ -33,6 +35,8 @@ pub enum Refusal {
     /// A companion seat can only be taken together with the accessible seat beside it.
     CompanionAlone(Vec<String>),
     DuplicateSeat(String),
+    /// The new hall has no room for these reservations.
+    DoNotFit(Vec<types::ReservationId>),
     SeatLimit {
         limit: u32,
     },
@@ -99,6 +103,7 @@ impl Refusal {
             | Self::HoldLimit { seats, .. } => {
                 seats.iter().map(|seat| size_of::<String>() + seat.len()).sum()
             }
+            Self::DoNotFit(reservations) => size_of_val(reservations.as_slice()),
             Self::UnknownCategory { seat, category } => seat.len() + category.len(),
             Self::CategoryLimit { category: text, .. }
             | Self::CategoryNotOffered { category: text }
@@ -151,6 +156,11 @@ impl From<Refusal> for Problem {
                 Self::conflict("companion-alone", "a companion seat can only be reserved together with the accessible seat beside it")
                     .with("seats", seats)
             }
+            Refusal::DoNotFit(reservations) => {
+                Self::conflict("bookings-do-not-fit", "the hall has no room for some of the show's bookings")
+                    .with("reservations", reservations)
+            }
+            Refusal::SeatNotNamed => Self::invalid("seats", "each needs its `seat`, because the show has numbered seats"),
             Refusal::NoSeats => Self::invalid("seats", "must contain at least one seat"),
             Refusal::DuplicateSeat(seat) => Self::unprocessable("duplicate-seat", "a seat is listed twice")
                 .field("seats", format!("{seat} is listed twice")),

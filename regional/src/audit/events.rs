@@ -118,6 +118,18 @@ fn audit_fields(show: &Show, group: &CommandRecord, event: &Event) -> Option<Aud
             let after = json!({ "seats": names(&to), "reason": plain(reason) });
             ("reservation.move", reservation.to_string(), Some(json!({ "seats": names(&from) })), Some(after))
         }
+        Event::HallChanged(change) => {
+            let value = |hall: &show::ShowHall| {
+                json!({ "hall_id": hall.id, "hall_name": plain(&hall.name), "layout_version": hall.layout_version,
+                        "free_seating": hall.free_seating })
+            };
+            ("show.hall", id, Some(value(&change.was)), Some(value(&change.now)))
+        }
+        Event::Reseated { reservation, moves, .. } => {
+            let (from, to): (Vec<u32>, Vec<u32>) = moves.iter().copied().unzip();
+            let [before, after] = [from, to].map(|seats| Some(json!({ "seats": names(&seats) })));
+            ("reservation.reseat", reservation.to_string(), before, after)
+        }
         // The address itself is personal data.
         Event::ConfirmationRequested { reservation, contact } => {
             let after = json!({ "address_corrected": contact.is_some() });

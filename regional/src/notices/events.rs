@@ -109,6 +109,9 @@ impl<'a> Reader<'a> {
                 let notice = self.with_tickets(order, "seats_moved", id)?;
                 Some(Notice { was_seats: self.names(moves.iter().map(|moved| moved.from)), ..notice })
             }
+            Event::Reseated { reservation, moves, is_unnoticed: false } => {
+                self.reseated(show.reservations.get(reservation)?, moves, id)
+            }
             Event::Canceled(cancellation) => self.canceled(cancellation, id),
             Event::ItemsCanceled { reservation, .. } => {
                 let refunds = self.untold.remove(reservation).unwrap_or_default();
@@ -158,6 +161,27 @@ impl<'a> Reader<'a> {
         notice.details.was_title.clone_from(&old_order.title);
         notice.details.items =
             old_order.items.iter().map(|(label, count)| item_text(label, *count)).collect();
+    }
+
+    /// Also tells of a new time in the same record. A hold has its new seats on its page.
+    fn reseated(&self, order: Order<'a>, moves: &[(u32, u32)], id: Uuid) -> Option<Notice> {
+        if !was_paid(self.show, &order, self.group().at) {
+            return None;
+        }
+        let local = |at: Timestamp| local_text(at, &self.show.plan.facts.time_zone);
+        let mut notice = self.with_tickets(order, "hall_changed", id)?;
+        notice.was_seats = self.names(moves.iter().map(|(from, _)| *from));
+        notice.details.full_refund_until_local =
+            self.show.full_refund_until(&order).map(local).unwrap_or_default();
+        let events = &self.group().events;
+        if let Some(Event::HallChanged(change)) = events.first() {
+            notice.details.hall.clone_from(&change.now.name);
+        }
+        notice.was_starts_at = events.iter().find_map(|event| match event {
+            Event::Rescheduled { was, .. } => was.map(local),
+            _ => None,
+        });
+        Some(notice)
     }
 
     /// `None` for a hold, of which the customer learns only if money goes back.
@@ -221,7 +245,14 @@ impl<'a> Reader<'a> {
     /// Notices of another time, to everybody who had tickets then. Customers who paid later knew the new time.
     fn rescheduled(&self, n: usize, starts_at: &str, was_starts_at: Option<&str>) -> Vec<Notice> {
         let show = self.show;
-        let had_tickets = |order: &Order<'_>| was_paid(show, order, self.group().at);
+        let told = self.group().events.iter().filter_map(|event| match event {
+            Event::Reseated { reservation, is_unnoticed: false, .. } => Some(*reservation),
+            Event::Canceled(cancellation) => Some(cancellation.reservation),
+            _ => None,
+        });
+        let told: BTreeSet<ReservationId> = told.collect();
+        let had_tickets =
+            |order: &Order<'_>| !told.contains(&order.id) && was_paid(show, order, self.group().at);
         let derived = show.reservations.values().filter(had_tickets).filter_map(|order| {
             let mut notice = self.with_tickets(order, "show_rescheduled", self.id_for(n, order.id))?;
             let until =

@@ -171,6 +171,26 @@ fn corrections_of_a_paid_order_create_notices_for_its_customer() {
 }
 
 #[test]
+fn a_move_to_another_hall_and_time_is_one_notice_for_each_buyer() {
+    let mut stage = Stage::new();
+    stage.buy(UserId::new(), &["B3", "B4"]);
+    stage.reserve(UserId::new(), &["A3"]).unwrap();
+    let hall = show::ShowHall { name: "Loft".into(), free_seating: true, ..stage.show.plan.hall() };
+    let also = show::ChangeShow {
+        starts_at: Some(stage.now + jiff::SignedDuration::from_hours(30)),
+        ..Default::default()
+    };
+    let rows = show::anonymous_rows(&show::testing::facts().rows);
+    let change = show::ChangeHall { hall, rows, cancel: Vec::new(), also, chance: 9 };
+    stage.execute(Command::ChangeHall(Box::new(change)));
+    let all = derive_notices(&stage, true);
+    let [confirmed, moved] = &all[..] else { panic!("{all:?}") };
+    assert_eq!(confirmed.seats, ["B3", "B4"]);
+    assert_eq!((moved.kind, moved.seats.len(), &*moved.details.hall), ("hall_changed", 2, "Loft"));
+    assert!(moved.was_starts_at.is_some() && !moved.details.full_refund_until_local.is_empty());
+}
+
+#[test]
 fn a_guest_gets_notices_only_if_an_address_was_given() {
     let mut stage = Stage::new();
     let contact = Contact::new([7; 6], &[2, 0, 0, 1]);

@@ -36,8 +36,8 @@ impl<'a> OrderThen<'a> {
         let given_up = &order.value().given_up;
         let (given_up, lost) = given_up.split_at(given_up.len().saturating_sub(lost));
         let mut seats: Vec<Line> = order.seats.iter().chain(lost).copied().collect();
-        // Only a move issues a second ticket for a line.
-        if order.tickets().count() > seats.len() + given_up.len() {
+        // Only a move of the customer issues a second ticket for a line.
+        if order.tickets().count() > seats.len() + given_up.len() || show.plan.halls() > 1 {
             undo_moves(&mut seats, order, later);
         }
         seats.sort_by_key(|line| order.tickets().position(|ticket| ticket.seat == line.seat));
@@ -103,12 +103,15 @@ fn lines<'a>(receipts: &'a [Receipt<'_>]) -> impl Iterator<Item = &'a BreakdownL
 
 fn undo_moves(seats: &mut [Line], order: WithId<'_, Reservation>, later: &[&PositionedRecord]) {
     let moves = later.iter().flat_map(|record| &record.group.events).flat_map(|event| match event {
-        Event::SeatsMoved { reservation, moves, .. } if *reservation == order.id => moves.as_slice(),
-        _ => &[],
+        Event::SeatsMoved { reservation, moves, .. } if *reservation == order.id => {
+            moves.iter().map(|moved| (moved.from, moved.to)).collect()
+        }
+        Event::Reseated { reservation, moves, .. } if *reservation == order.id => moves.clone(),
+        _ => Vec::new(),
     });
-    for moved in moves.rev() {
-        if let Some(line) = seats.iter_mut().find(|line| line.seat == moved.to) {
-            line.seat = moved.from;
+    for (from, to) in moves.rev() {
+        if let Some(line) = seats.iter_mut().find(|line| line.seat == to) {
+            line.seat = from;
         }
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use common::{FieldError, Problem};
 use serde::{Deserialize, Serialize};
-use show::{OrderedItem, SeatSelection, SeatType};
+use show::{ANY_PLACE, ANY_WHEELCHAIR_PLACE, OrderedItem, SeatSelection, SeatType};
 use utoipa::ToSchema;
 
 /// The maximum number of seats in a request.
@@ -66,9 +66,15 @@ pub struct BestSeats {
 
 #[derive(Clone, Debug, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
+#[schema(examples(json!({"seat": "A1", "category": "adult"})))]
 pub struct WantedSeat {
-    #[schema(max_length = 32, example = "A1")]
-    pub seat: String,
+    /// Leave it out in a show with `free_seating`, to get any place.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 32, example = "A1", nullable = false)]
+    pub seat: Option<String>,
+    /// Only without `seat`: `accessible` for a wheelchair place. The default is `standard`.
+    #[serde(rename = "type", skip_serializing_if = "Option::is_none")]
+    pub kind: Option<SeatType>,
     /// The default is `adult`.
     #[schema(max_length = 32, example = "adult")]
     pub category: Option<String>,
@@ -120,7 +126,15 @@ pub fn wanted(seats: &[WantedSeat]) -> Result<Vec<(String, Option<String>)>, Pro
     }
     let mut faults = Vec::new();
     for (at, wanted) in seats.iter().enumerate() {
-        if wanted.seat.is_empty() || wanted.seat.chars().count() > MAX_NAME {
+        let is_place =
+            |kind| wanted.seat.is_none() && matches!(kind, SeatType::Standard | SeatType::Accessible);
+        if wanted.kind.is_some_and(|kind| !is_place(kind)) {
+            faults.push(FieldError {
+                field: format!("seats[{at}].type"),
+                message: "must be `standard` or `accessible`, and absent for a named seat".into(),
+            });
+        }
+        if wanted.seat.as_ref().is_some_and(|name| name.is_empty() || name.chars().count() > MAX_NAME) {
             faults.push(FieldError {
                 field: format!("seats[{at}].seat"),
                 message: format!("must be 1 to {MAX_NAME} characters"),
@@ -134,7 +148,11 @@ pub fn wanted(seats: &[WantedSeat]) -> Result<Vec<(String, Option<String>)>, Pro
         }
     }
     common::http::reject_invalid_fields(faults)?;
-    Ok(seats.iter().map(|w| (w.seat.clone(), w.category.clone())).collect())
+    let name = |wanted: &WantedSeat| {
+        let any = if wanted.kind == Some(SeatType::Accessible) { ANY_WHEELCHAIR_PLACE } else { ANY_PLACE };
+        wanted.seat.clone().unwrap_or_else(|| any.to_owned())
+    };
+    Ok(seats.iter().map(|wanted| (name(wanted), wanted.category.clone())).collect())
 }
 
 /// Whether the request says that the reservation is for a guest.

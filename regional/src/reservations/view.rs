@@ -35,7 +35,7 @@ pub struct ReservationView {
     /// hours before the start.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refund_tiers: Option<Vec<RefundTier>>,
-    /// If the show's time has changed since: until when a cancellation refunds everything, whatever the tiers. Absent in
+    /// If the show's time or hall has changed since: until when a cancellation refunds everything, whatever the tiers. Absent in
     /// lists.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "2026-11-21T20:15:00+01:00")]

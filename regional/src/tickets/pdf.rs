@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use common::language::{Translations, accepted};
+use common::places::{is_anonymous, is_wheelchair_place};
 use common::qr;
 use jiff::civil::DateTime;
 use pdf_writer::{Content, Filter, Finish, Name, Pdf, Rect, Ref, TextStr};
@@ -27,6 +28,8 @@ const CODE_SIDE: f32 = 210.0;
 struct Texts {
     time: String,
     seat: String,
+    free_seating: String,
+    wheelchair_place: String,
     booking: String,
     void: String,
     categories: BTreeMap<String, String>,
@@ -61,11 +64,13 @@ fn page(typesetter: &mut Typesetter, ticket: &TicketView, languages: &str) -> an
         }
     }
 
+    let name = if is_anonymous(&ticket.seat) { &ticket.reference } else { &ticket.seat };
+    let title = format!("{}, {name}", ticket.show.title);
     let [catalog, pages, page, contents, info] = references(0);
     let mut pdf = Pdf::new();
     pdf.catalog(catalog).pages(pages);
     pdf.pages(pages).kids([page]).count(1);
-    pdf.document_info(info).title(TextStr(&format!("{}, {}", ticket.show.title, ticket.seat)));
+    pdf.document_info(info).title(TextStr(&title));
     let mut sheet = pdf.page(page);
     sheet.parent(pages).media_box(Rect::new(0.0, 0.0, WIDTH, HEIGHT)).contents(contents);
     let mut resources = sheet.resources();
@@ -119,7 +124,7 @@ fn write(
         (bold(22.0, 3), &show.title),
         (small(2), &version),
         (plain(13.0), &format!("{}, {}", local_time(&show.starts_at_local, &texts.time), show.hall_name)),
-        (bold(20.0, 1), &texts.seat.replace("{seat}", &ticket.seat)),
+        (bold(20.0, 1), &seat(texts, &ticket.seat)),
         (plain(11.0), &format!("{category}. {booking}")),
         (plain(8.0), &proof),
         (small(3), &facts.note),
@@ -130,6 +135,16 @@ fn write(
     }
     column.top = MARGIN;
     typesetter.draw(content, fonts, &ticket.id.to_string(), plain(7.0), column);
+}
+
+fn seat(texts: &Texts, name: &str) -> String {
+    if is_wheelchair_place(name) {
+        texts.wheelchair_place.clone()
+    } else if is_anonymous(name) {
+        texts.free_seating.clone()
+    } else {
+        texts.seat.replace("{seat}", name)
+    }
 }
 
 /// The start in the cinema's local time, in a format for strftime.
@@ -262,6 +277,12 @@ mod tests {
                 "{letter}"
             );
         }
+    }
+
+    #[test]
+    fn a_place_in_free_seating_has_no_name() {
+        let printed = ["A1", "#17", "#W2", "#W-2"].map(|name| seat(TEXTS.english(), name));
+        assert_eq!(printed, ["Seat A1", "Free seating", "Wheelchair place", "Seat #W-2"]);
     }
 
     #[test]

@@ -97,7 +97,7 @@ impl LiveSeatMap {
         let state = State {
             seq: show.seq,
             at: show.last_at,
-            plan: PricedPlan::new(show.plan.clone()),
+            plan: PricedPlan::new(show.plan.without_past()),
             changed: vec![0; seats.len()].into(),
             seats,
             since,
@@ -120,24 +120,26 @@ impl LiveSeatMap {
 
     /// Replaces the state by the committed one, and sends the changes of seats, if any.
     pub fn publish(self: &Arc<Self>, show: &Show) {
-        if !self.reprice(show) {
+        if !self.replace_layout(show) {
             self.change(show.seq, show.last_at, show.seat_statuses().enumerate());
         }
     }
 
-    /// Replaces the whole state if the prices have changed. Watchers are disconnected: events contain no prices, and
+    /// Replaces the whole state if hall or prices have changed. Watchers are disconnected: events contain neither, and
     /// after they reconnect they get a snapshot.
-    fn reprice(&self, show: &Show) -> bool {
+    fn replace_layout(&self, show: &Show) -> bool {
         let mut state = self.state();
         let present = &state.plan.plan;
-        let has_same_prices =
-            Arc::ptr_eq(present, &show.plan) || present.facts.prices == show.plan.facts.prices;
-        if show.seq <= state.seq || has_same_prices {
+        let is_same = Arc::ptr_eq(present, &show.plan)
+            || (present.has_seats_of(&show.plan)
+                && present.facts.hall == show.plan.facts.hall
+                && present.facts.prices == show.plan.facts.prices);
+        if show.seq <= state.seq || is_same {
             return false;
         }
-        state.plan = PricedPlan::new(show.plan.clone());
+        state.plan = PricedPlan::new(show.plan.without_past());
         state.seats = show.seat_statuses().collect();
-        state.changed.fill(0);
+        state.changed = vec![0; state.seats.len()].into();
         (state.seq, state.at) = (show.seq, show.last_at);
         (state.since, state.sent_upto) = (show.seq, show.seq);
         state.events = None;

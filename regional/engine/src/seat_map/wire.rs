@@ -61,10 +61,12 @@ pub struct PriceView {
     pub amount: Money,
 }
 
-/// The properties of a show's seats that never change.
+/// The properties of a show's seats that change only with its prices or its hall.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct SeatLayout<'a> {
     pub show_id: ShowId,
+    /// A compact map with another `layout` has other seats or prices; read the layout again then, without a cache.
+    pub layout: String,
     /// The seats, in the order of the letters of a compact map.
     pub seats: Vec<PlacedSeat<'a>>,
     /// The prices by seat type and category.
@@ -190,9 +192,11 @@ pub fn layout(plan: &Plan) -> (String, Vec<u8>) {
         category: p.category.clone(),
         amount: plan.money(p.amount),
     });
-    let layout = SeatLayout { show_id: facts.show, seats: seats.collect(), prices: prices.collect() };
-    let body = json(&layout).into_bytes();
-    (HEXLOWER.encode(&digest(&SHA256, &body).as_ref()[..8]), body)
+    let (seats, prices): (Vec<_>, Vec<_>) = (seats.collect(), prices.collect());
+    let content = json(&(facts.show, facts.hall, &seats, &prices));
+    let name = HEXLOWER.encode(&digest(&SHA256, content.as_bytes()).as_ref()[..8]);
+    let body = json(&SeatLayout { show_id: facts.show, layout: name.clone(), seats, prices }).into_bytes();
+    (name, body)
 }
 
 /// A server-sent event; `data` is JSON, which has no line breaks.

@@ -272,6 +272,9 @@ impl Show {
             if let Event::SeatsMoved { moves, .. } = event {
                 seat = moves.iter().find(|moved| moved.from == seat).map_or(seat, |moved| moved.to);
             }
+            if let Event::Reseated { moves, .. } = event {
+                seat = moves.iter().find(|(from, _)| *from == seat).map_or(seat, |(_, to)| *to);
+            }
             let still_applies = held.seats.iter().any(|line| line.seat == seat && line.discount > 0);
             if still_applies {
                 redemption.status = RedemptionStatus::Applied { seat };

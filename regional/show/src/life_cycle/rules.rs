@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use types::Money;
 
 use crate::pricing::tax;
-use crate::versions::{MONEY, version_if};
+use crate::versions::{MONEY, PROGRAMME, version_if};
 use crate::{Reservation, Show};
 
 /// Code that builds it ends with `..Rules::default()`, so that a new rule needs no change there.
@@ -21,6 +21,9 @@ pub struct Rules {
     /// Whether visitors may leave and enter again with the same ticket.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub re_entry: bool,
+    /// Whether the seats are anonymous, and visitors sit where they like.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub free_seating: bool,
     /// For orders whose terms state none. [`Show::refund_tiers`] chooses.
     pub refund_tiers: Vec<RefundTier>,
     pub hold_secs: u32,
@@ -32,6 +35,7 @@ impl Default for Rules {
             max_seats_per_customer: None,
             single_gap_rule: false,
             re_entry: false,
+            free_seating: false,
             // The whole price until two hours before the start.
             refund_tiers: vec![RefundTier {
                 until_secs_before_start: 2 * 3600,
@@ -47,9 +51,16 @@ impl Rules {
     /// The lowest platform version that knows the rules in use.
     pub(crate) fn version(&self) -> u32 {
         // Without `..`, so that a new rule does not compile until it states its version, with `version_if`.
-        let Self { max_seats_per_customer: _, single_gap_rule: _, re_entry: _, refund_tiers, hold_secs: _ } =
-            self;
+        let Self {
+            max_seats_per_customer: _,
+            single_gap_rule: _,
+            re_entry: _,
+            free_seating,
+            refund_tiers,
+            hold_secs: _,
+        } = self;
         version_if(refund_tiers.iter().any(|tier| tier.fee_per_ticket.is_some()), MONEY)
+            .max(version_if(*free_seating, PROGRAMME))
     }
 }
 

@@ -9,6 +9,9 @@ use crate::{Event, Refusal, Show};
 
 /// Refuses a confirmation that nobody could use. An unpaid reservation has none yet, but its contact can be corrected.
 pub fn check_confirmation(reservation: &Reservation, has_new_contact: bool) -> Result<(), Refusal> {
+    if reservation.is_imported() {
+        return Err(Refusal::WrongState("another system sold these tickets, so they get no mail"));
+    }
     match reservation.status {
         ReservationStatus::Paid => {}
         ReservationStatus::Reserved if has_new_contact => {}

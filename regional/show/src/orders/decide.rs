@@ -15,7 +15,7 @@ use crate::gift_codes::carry;
 use crate::life_cycle::on_sale;
 use crate::payments::lapse;
 use crate::pricing::{SalesChannel, within_category_limits, within_channels};
-use crate::seating::{best, no_companion_alone, no_single_gaps, price_seats};
+use crate::seating::{best, name_places, no_companion_alone, no_single_gaps, price_seats};
 use crate::versions::MONEY;
 use crate::{Event, Moment, Refusal, SeatSelection, Show, Slot, WithId};
 
@@ -52,10 +52,10 @@ fn hold(
     let (customer, origin) = (command.customer, command.origin);
     let by_staff = acts_as_staff(command.by_staff, by, customer);
     on_sale(show, if by_staff { SalesChannel::Counter } else { SalesChannel::of(customer, origin) }, now)?;
+    let barred = |seat: u32| barred_until(show, seat, origin.filter(|_| !by_staff), now);
     let seats = match &command.selection {
-        SeatSelection::Seats(seats) => price_seats(show, seats, None)?,
+        SeatSelection::Seats(seats) => price_seats(show, &name_places(show, seats, None, &barred)?, None)?,
         SeatSelection::Best { count, kind, category } => {
-            let barred = |seat: u32| barred_until(show, seat, origin.filter(|_| !by_staff), now);
             best(show, *count, *kind, category.as_deref(), &barred)?
         }
     };
@@ -117,7 +117,9 @@ pub(crate) fn change_seats(
     let channel = SalesChannel::of(reservation.customer, reservation.origin());
     let serves = acts_as_staff(command.by_staff, by, reservation.buyer());
     on_sale(show, if serves { SalesChannel::Counter } else { channel }, now)?;
-    let mut seats = price_seats(show, &command.seats, Some(reservation.id))?;
+    let barred = |seat: u32| barred_until(show, seat, reservation.origin(), now);
+    let wanted = name_places(show, &command.seats, Some(reservation.id), &barred)?;
+    let mut seats = price_seats(show, &wanted, Some(reservation.id))?;
     if same_seats(show, &seats, &reservation) {
         return Ok(Vec::new());
     }

@@ -39,7 +39,7 @@ pub(super) fn within_unpaid_limit(show: &Show, customer: Option<UserId>, more: u
     if customer.is_none() || show.plan.facts.rules.max_seats_per_customer.is_some() {
         return Ok(());
     }
-    let limit = (show.seats.len() / 2).clamp(UNPAID_SEATS.0, UNPAID_SEATS.1);
+    let limit = (show.plan.seats() as usize / 2).clamp(UNPAID_SEATS.0, UNPAID_SEATS.1);
     let held: usize = show.of_customer(customer).filter(is_unpaid).map(|r| r.seats.len()).sum();
     if held + more > limit { Err(Refusal::SeatLimit { limit: limit as u32 }) } else { Ok(()) }
 }
@@ -119,7 +119,7 @@ pub(super) fn within_share_of_hall(
         held += reservation.seats.len();
         is_alone &= is_same(reservation.customer, customer);
     }
-    if is_alone || held * 2 <= show.seats.len() { Ok(()) } else { Err(hold_limit(show, now)) }
+    if is_alone || held * 2 <= show.plan.seats() as usize { Ok(()) } else { Err(hold_limit(show, now)) }
 }
 
 /// When customers at `origin` may hold this free seat again, if they have held it repeatedly without paying.

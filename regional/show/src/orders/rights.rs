@@ -19,7 +19,7 @@ pub enum Right {
     ByTiers,
 }
 
-/// A change of the show's start, or of its local time.
+/// A change of the show's start, of its local time, or of its hall.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct TimeChange {
     /// How many reservations were made before it. Times cannot tell, because a batch of commands has one.
@@ -39,7 +39,7 @@ pub fn right_to_cancel(show: &Show, reservation: &Reservation, lines: &[&Line], 
 }
 
 impl Show {
-    /// The end of [`Right::InFull`], if the time has changed since the reservation was made. A customer may learn of an
+    /// The end of [`Right::InFull`], if time or hall have changed since the reservation was made. A customer may learn of an
     /// earlier start only at the door, so the right lasts until the latest start that they were told.
     pub fn full_refund_until(&self, reservation: &Reservation) -> Option<Timestamp> {
         // An exchange within the show is only a change of seats.
@@ -51,7 +51,7 @@ impl Show {
         later.map(|change| change.was.max(self.starts_at)).max()
     }
 
-    /// Called before the start or the time zone changes.
+    /// Called before the start, the time zone or the hall changes.
     pub(crate) fn record_time_change(&mut self) {
         self.time_changes.push(TimeChange { reservations: self.reservations.len(), was: self.starts_at });
     }

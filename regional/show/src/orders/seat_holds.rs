@@ -43,6 +43,12 @@ impl SeatHolds {
         }
     }
 
+    pub fn moved(&mut self, from: u32, to: u32) {
+        if let Some(held) = self.0.remove(&from) {
+            self.0.insert(to, held);
+        }
+    }
+
     pub fn sold(&mut self, seat: u32) {
         self.0.remove(&seat);
     }

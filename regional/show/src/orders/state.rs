@@ -42,6 +42,8 @@ pub enum Purpose {
     Unstated,
     /// Staff sold it at the counter, under their own account.
     CounterSale,
+    /// Another system sold it, and it has no account.
+    Imported,
 }
 
 /// A show has hundreds of reservations, so this type is compact: lists are thin, because most are empty or
@@ -206,6 +208,7 @@ packed!(
         Own,
         Unstated,
         CounterSale,
+        Imported,
     }
 );
 packed!(struct Line { seat, category, amount, discount });

@@ -117,7 +117,7 @@ fn can_retake(show: &Show, reservation: &Reservation, payment: WithId<'_, Paymen
         && no_payment_under_way(show, reservation).is_ok()
         && show.status == ShowStatus::Scheduled
         && now < show.starts_at
-        && reservation.given_up.iter().all(|line| show.seats[line.seat as usize].is_free())
+        && reservation.given_up.iter().all(|line| show.is_available(line.seat))
 }
 
 fn new_tickets(show: &Show, seats: &[Line], chance: u32, now: Timestamp) -> Vec<TicketId> {

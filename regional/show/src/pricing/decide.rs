@@ -9,7 +9,12 @@ pub(crate) fn change_terms(show: &Show, command: &ChangeShow) -> Vec<Event> {
     let mut events = Vec::new();
     let from_card = command.prices.is_none() && command.prices_from_card.unwrap_or(facts.prices_from_card);
     let wanted = if from_card { &command.card_prices } else { &command.prices };
-    let prices = wanted.as_ref().unwrap_or(&facts.prices);
+    // The sender may have chosen them for the hall that the show has just left.
+    let fitted = wanted
+        .as_ref()
+        .filter(|_| show.plan.halls() > 1)
+        .map(|prices| crate::prices_for(prices, &show.plan.places().map(|place| place.kind).collect()));
+    let prices = fitted.as_ref().or(wanted.as_ref()).unwrap_or(&facts.prices);
     if *prices != facts.prices || from_card != facts.prices_from_card {
         events.push(Event::PricesChanged { prices: prices.clone(), was: facts.prices.clone(), from_card });
     }

@@ -9,7 +9,7 @@ use super::seat_type::SeatType;
 use crate::{Show, ShowStatus};
 
 /// The preferred depth in the hall, from 0 at the first row to 1 at the last.
-const IDEAL_DEPTH: f32 = 0.65;
+pub(super) const IDEAL_DEPTH: f32 = 0.65;
 /// A distance of one row counts as much as this many seats to the side, because people prefer a seat further
 /// to the side to one nearer to the screen.
 const ROW_WEIGHT: f32 = 1.5;
@@ -46,18 +46,13 @@ pub fn free_of(show: &Show, kind: Option<SeatType>, category: &str) -> usize {
 /// For each seat, whether the request may get it.
 fn open_seats(show: &Show, kind: Option<SeatType>, category: &str) -> Vec<bool> {
     let kind = kind.or_else(|| general_kind(&show.plan));
-    let open = (0..).zip(&show.seats).map(|(seat, state)| {
+    let open = (0..show.plan.present().end).map(|seat| {
         let place = show.plan.place(seat);
-        let wanted = kind.map_or_else(|| is_general(place.kind), |kind| place.kind == kind);
-        let is_free = state.is_free() && show.status == ShowStatus::Scheduled;
+        let wanted = kind.map_or_else(|| place.kind.is_general(), |kind| place.kind == kind);
+        let is_free = show.is_available(seat) && show.status == ShowStatus::Scheduled;
         is_free && wanted && show.plan.price(seat, category).is_some()
     });
     open.collect()
-}
-
-/// Whether a request that names no seat type may get this type.
-fn is_general(kind: SeatType) -> bool {
-    !matches!(kind, SeatType::Accessible | SeatType::Companion)
 }
 
 fn general_kind(plan: &Plan) -> Option<SeatType> {
@@ -134,7 +129,7 @@ fn near_each_other(show: &Show, open: &[bool], count: usize) -> Option<Vec<u32>>
     Some(chosen)
 }
 
-fn distance(a: Spot, b: Spot) -> f32 {
+pub(super) fn distance(a: Spot, b: Spot) -> f32 {
     (a.x - b.x).abs() + ROW_WEIGHT * (a.y - b.y).abs()
 }
 

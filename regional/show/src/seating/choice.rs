@@ -11,7 +11,7 @@ use super::state::SeatState;
 use crate::{Refusal, SeatLine, Show};
 
 /// The category in which a seat is sold if the buyer names none.
-const DEFAULT_CATEGORY: &str = "adult";
+pub(super) const DEFAULT_CATEGORY: &str = "adult";
 
 /// Prices the requested seats. Each must be free (or held by `own`), be named once and have a price. Seats that `own`
 /// keeps in the same category keep their price. A refusal lists all seats that are unknown or taken.
@@ -78,7 +78,7 @@ pub(crate) fn best(
     let found = best_seats_except(show, count, kind, category, |seat| barred_until(seat).is_some());
     let Some(seats) = found else {
         let free = free_of(show, kind, category);
-        let until = (0..show.plan.seats()).filter_map(barred_until).max();
+        let until = show.plan.present().filter_map(barred_until).max();
         return Err(match until.filter(|_| free >= count) {
             Some(until) => Refusal::HoldLimit { until, seats: Vec::new() },
             None => Refusal::NotEnoughSeats { free },
@@ -98,7 +98,7 @@ pub(crate) fn no_single_gaps(
     seats: impl IntoIterator<Item = u32>,
     own: Option<ReservationId>,
 ) -> Result<(), Refusal> {
-    if !show.plan.facts.rules.single_gap_rule {
+    if !show.plan.facts.rules.single_gap_rule || show.plan.facts.rules.free_seating {
         return Ok(());
     }
     let taken: BTreeSet<u32> = seats.into_iter().collect();

@@ -2,12 +2,15 @@
 
 use types::ReservationId;
 
+use super::events::{PlanRow, ShowHall};
 use super::seat_type::SeatType;
+use crate::ChangeShow;
 
 /// The requested seats.
 #[derive(Clone, Debug)]
 pub enum SeatSelection {
-    /// Name and category of each seat. Without a category, the adult price applies.
+    /// Name and category of each seat. Without a category, the adult price applies. With free seating, the
+    /// name can be [`crate::ANY_PLACE`] or [`crate::ANY_WHEELCHAIR_PLACE`].
     Seats(Vec<(String, Option<String>)>),
     /// The best seats that are free when the command is decided.
     Best { count: usize, kind: Option<SeatType>, category: Option<String> },
@@ -25,5 +28,18 @@ pub struct MoveSeats {
     /// A correction by staff. Otherwise the rules for customers apply, and `reason` and `blocks_old` have no effect.
     pub by_staff: bool,
     /// Generates the ids of the new tickets.
+    pub chance: u32,
+}
+
+/// Gives the show other seats, and each reservation its own among them.
+#[derive(Clone, Debug)]
+pub struct ChangeHall {
+    pub hall: ShowHall,
+    pub rows: Vec<PlanRow>,
+    /// The reservations that may be canceled if they do not fit.
+    pub cancel: Vec<ReservationId>,
+    /// Further changes, which take effect together with the move or not at all.
+    pub also: ChangeShow,
+    /// Generates the ids of refunds.
     pub chance: u32,
 }

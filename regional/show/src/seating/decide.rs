@@ -111,6 +111,9 @@ const ADMISSION_PERIOD: SignedDuration = SignedDuration::from_hours(1);
 
 fn customer_may_move(show: &Show, reservation: &Reservation, now: Timestamp) -> Result<(), Refusal> {
     on_sale(show, crate::SalesChannel::Online, now)?;
+    if show.plan.facts.rules.free_seating {
+        return Err(Refusal::WrongState("the show has free seating"));
+    }
     if show.starts_at.duration_since(now) < ADMISSION_PERIOD {
         return Err(Refusal::WrongState("the show begins soon; only staff can change seats now"));
     }

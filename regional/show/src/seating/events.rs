@@ -1,7 +1,7 @@
 //! What the journal stores about the hall, and about moves to other seats.
 
 use serde::{Deserialize, Serialize};
-use types::TicketId;
+use types::{HallId, TicketId};
 
 use super::names::SeatNumber;
 use super::seat_type::SeatType;
@@ -53,4 +53,25 @@ pub struct SeatMove {
     /// The ticket of the old seat, which is no longer valid.
     pub void: TicketId,
     pub ticket: TicketId,
+}
+
+/// Where a show takes place.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ShowHall {
+    pub id: HallId,
+    pub name: String,
+    pub layout_version: i32,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub free_seating: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct HallChange {
+    pub now: ShowHall,
+    pub was: ShowHall,
+    /// The indices of these seats follow those of all earlier halls.
+    pub rows: Vec<PlanRow>,
+    /// The reservations so far can be canceled with a full refund, as after a change of the time.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub grants_refund: bool,
 }

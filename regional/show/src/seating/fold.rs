@@ -1,9 +1,11 @@
 //! Folds the events about seats.
 
+use std::sync::Arc;
+
 use jiff::Timestamp;
 use types::ReservationId;
 
-use super::events::SeatMove;
+use super::events::{HallChange, SeatMove};
 use super::state::Seat;
 use crate::admission::ticket_at;
 use crate::compact::hash;
@@ -44,6 +46,7 @@ impl Show {
     /// Gives a paid reservation another seat at the same price, and a new ticket with the old one's admission.
     fn move_seat(&mut self, slot: Slot, moved: &SeatMove) -> Result<(), String> {
         let SeatMove { from, to, void, ticket } = *moved;
+        self.ticket_replaced(void, ticket);
         let line = self.reservations[slot].seats.iter_mut().find(|line| line.seat == from);
         line.ok_or_else(|| format!("seat {from} is not the reservation's"))?.seat = to;
         self.line_moved(slot, from, to);
@@ -70,6 +73,47 @@ impl Show {
         let at = u32::try_from(tickets.len() - 1).map_err(|_| "a reservation has too many tickets")?;
         let all = &self.reservations;
         self.tickets.insert(hash(Some(ticket.own())), (slot, at), |place| hash(ticket_at(all, place)));
+        Ok(())
+    }
+
+    pub(crate) fn hall_changed(&mut self, change: &HallChange) {
+        if change.grants_refund {
+            self.record_time_change();
+        }
+        Arc::make_mut(&mut self.plan).move_to(&change.now, change.rows.clone());
+        let mut seats = std::mem::take(&mut self.seats).into_vec();
+        for blocked in std::mem::take(&mut self.blocks).into_keys() {
+            seats[blocked as usize] = Seat::FREE;
+        }
+        seats.resize(self.plan.present().end as usize, Seat::FREE);
+        self.seats = seats.into();
+    }
+
+    /// Puts a reservation on other seats with everything that it has: prices, credits and tickets.
+    pub(crate) fn reseated(
+        &mut self,
+        reservation: ReservationId,
+        moves: &[(u32, u32)],
+    ) -> Result<(), String> {
+        let slot = self.slot(reservation)?;
+        for &(from, to) in moves {
+            let order = &mut self.reservations[slot];
+            let line = order.seats.iter_mut().find(|line| line.seat == from);
+            line.ok_or_else(|| format!("seat {from} is not the reservation's"))?.seat = to;
+            for ticket in &mut order.tickets {
+                if ticket.seat == from
+                    && matches!(ticket.status, TicketStatus::Valid | TicketStatus::Admitted)
+                {
+                    ticket.seat = to;
+                }
+            }
+            self.line_moved(slot, from, to);
+            let taken = std::mem::replace(self.seat(from)?, Seat::FREE);
+            if !std::mem::replace(self.seat(to)?, taken).is_free() {
+                return Err(format!("seat {to} is given twice"));
+            }
+            self.seat_holds.moved(from, to);
+        }
         Ok(())
     }
 

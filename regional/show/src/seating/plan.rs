@@ -1,5 +1,8 @@
-//! The data of a show that rarely changes after its creation: its seats never, and its facts and prices only by
-//! corrections of staff. All copies of the show's state share it, and all shows with the same hall share the hall.
+//! The data of a show that rarely changes after its creation: its seats, facts and prices. All copies of the show's
+//! state share it, and all shows with the same hall share the hall.
+//!
+//! Invariant: an index names the same seat for ever. When the show moves, the new hall's seats get the next indices, so
+//! earlier events and ended reservations keep their meaning.
 
 use std::fmt;
 use std::ops::Range;
@@ -7,10 +10,11 @@ use std::sync::{Arc, LazyLock, Mutex, Weak};
 
 use hashbrown::HashTable;
 use jiff::SignedDuration;
+use thin_vec::ThinVec;
 use types::Money;
 use unicode_normalization::UnicodeNormalization;
 
-use super::events::PlanRow;
+use super::events::{PlanRow, ShowHall};
 use super::names::{neighbours, seat_name, without_hyphen};
 use super::seat_type::SeatType;
 use crate::Created;
@@ -36,6 +40,7 @@ pub struct Spot {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
     pub name: Box<str>,
+    /// Counted from the first seat of its hall.
     pub seats: Range<u32>,
 }
 
@@ -48,6 +53,10 @@ pub struct Plan {
     /// Without `rows`: the hall stores them in a twentieth of the memory.
     pub facts: Created,
     hall: Arc<Hall>,
+    /// The index of its first seat.
+    first: u32,
+    /// The earlier halls, each with the index of its first seat.
+    former: ThinVec<(u32, Arc<Hall>)>,
     /// The categories that had prices when the show was created. [`Category`] refers to them by position, so a new
     /// price list does not change them.
     categories: Box<[Box<str>]>,
@@ -173,7 +182,64 @@ impl Plan {
                 categories.push(price.category.as_str().into());
             }
         }
-        Self { facts, hall, categories: categories.into() }
+        Self { facts, hall, first: 0, former: ThinVec::new(), categories: categories.into() }
+    }
+
+    pub(crate) fn move_to(&mut self, hall: &ShowHall, rows: Vec<PlanRow>) {
+        let first = self.present().end;
+        let old = std::mem::replace(&mut self.hall, Hall::new(rows).shared());
+        self.former.push((std::mem::replace(&mut self.first, first), old));
+        let facts = &mut self.facts;
+        (facts.hall, facts.layout_version) = (hall.id, hall.layout_version);
+        (facts.hall_name, facts.rules.free_seating) = (hall.name.clone(), hall.free_seating);
+    }
+
+    pub fn hall(&self) -> ShowHall {
+        let facts = &self.facts;
+        ShowHall {
+            id: facts.hall,
+            name: facts.hall_name.clone(),
+            layout_version: facts.layout_version,
+            free_seating: facts.rules.free_seating,
+        }
+    }
+
+    /// The number of halls that the show has had, with the present one.
+    pub fn halls(&self) -> usize {
+        self.former.len() + 1
+    }
+
+    /// The indices of the present hall's seats.
+    pub fn present(&self) -> Range<u32> {
+        self.first..self.first + self.seats()
+    }
+
+    /// The plan without the earlier halls, so that its indices begin at 0.
+    pub fn without_past(self: &Arc<Self>) -> Arc<Self> {
+        if self.former.is_empty() {
+            return self.clone();
+        }
+        Arc::new(Self { first: 0, former: ThinVec::new(), ..Self::clone(self) })
+    }
+
+    /// Whether the present halls of both have the same layout.
+    pub fn has_seats_of(&self, other: &Self) -> bool {
+        Arc::ptr_eq(&self.hall, &other.hall)
+    }
+
+    /// The hall of a seat, and the index of that hall's first seat.
+    fn hall_of(&self, seat: u32) -> (&Hall, u32) {
+        if seat >= self.first {
+            return (&self.hall, self.first);
+        }
+        let (first, hall) = self.former.iter().rfind(|(first, _)| *first <= seat).expect("one begins at 0");
+        (hall, *first)
+    }
+
+    /// The seat of the present hall that has the name of this one.
+    pub(crate) fn namesake(&self, seat: u32) -> Option<u32> {
+        let name = self.place(seat).name;
+        self.seat(name).filter(|found| self.place(*found).name == name)
     }
 
     /// How long an unpaid reservation keeps its seats.
@@ -181,7 +247,7 @@ impl Plan {
         SignedDuration::from_secs(self.facts.rules.hold_secs.into())
     }
 
-    /// The number of seats.
+    /// The number of seats in the present hall.
     pub fn seats(&self) -> u32 {
         count(&self.hall.spots)
     }
@@ -191,7 +257,8 @@ impl Plan {
     }
 
     pub fn at(&self, seat: u32) -> Spot {
-        self.hall.spots[seat as usize]
+        let (hall, first) = self.hall_of(seat);
+        hall.spots[(seat - first) as usize]
     }
 
     pub(crate) fn middle(&self) -> f32 {
@@ -204,35 +271,40 @@ impl Plan {
 
     /// The seats directly to the left and right of this one: in the same row, with no aisle between them.
     pub(crate) fn beside(&self, seat: u32) -> [Option<u32>; 2] {
-        self.hall.beside[seat as usize]
+        let (hall, first) = self.hall_of(seat);
+        hall.beside[(seat - first) as usize].map(|beside| beside.map(|beside| first + beside))
     }
 
     /// The seats that stand side by side, from the left: each list ends at an aisle, a gap or a wall.
     pub(crate) fn blocks(&self) -> impl Iterator<Item = Vec<u32>> {
-        let first = (0..self.seats()).filter(|seat| self.beside(*seat)[0].is_none());
+        let first = self.present().filter(|seat| self.beside(*seat)[0].is_none());
         first.map(|first| std::iter::successors(Some(first), |seat| self.beside(*seat)[1]).collect())
     }
 
-    /// The index of the seat with this name. The hyphen after the row may be missing if only one seat fits.
+    /// The index of the present hall's seat with this name. The hyphen after the row may be missing if only one seat fits.
     pub fn seat(&self, name: &str) -> Option<u32> {
-        let exact = |name: &str| self.hall.by_name.find(hash(name), |seat| self.place(seat).name == name);
+        let exact =
+            |name: &str| self.hall.by_name.find(hash(name), |seat| self.hall.place(seat).name == name);
         let find = |name: &str| exact(name).or_else(|| without_hyphen(name, self.rows(), exact));
         // Halls store composed letters, and some keyboards send `Ä` as two characters.
-        find(name).or_else(|| (!name.is_ascii()).then(|| find(&name.nfc().collect::<String>())).flatten())
+        let composed = || (!name.is_ascii()).then(|| find(&name.nfc().collect::<String>())).flatten();
+        find(name).or_else(composed).map(|seat| self.first + seat)
     }
 
     pub fn place(&self, seat: u32) -> Place<'_> {
-        self.hall.place(seat)
+        let (hall, first) = self.hall_of(seat);
+        hall.place(seat - first)
     }
 
-    /// All seats, by index.
+    /// The seats of the present hall, in their order.
     pub fn places(&self) -> impl Iterator<Item = Place<'_>> {
-        (0..self.seats()).map(|seat| self.place(seat))
+        (0..self.seats()).map(|seat| self.hall.place(seat))
     }
 
     /// The price of a seat for a category of visitor, in minor units.
     pub fn price(&self, seat: u32, category: &str) -> Option<i64> {
-        let kind = self.hall.kinds[seat as usize];
+        let (hall, first) = self.hall_of(seat);
+        let kind = hall.kinds[(seat - first) as usize];
         let line = self.facts.prices.iter().find(|p| p.seat_type == kind && p.category == category);
         line.map(|p| p.amount)
     }
@@ -251,7 +323,7 @@ fn count(spots: &[Spot]) -> u32 {
     u32::try_from(spots.len()).expect("a hall has less than four billion seats")
 }
 
-packed!(struct Plan { facts, hall, categories });
+packed!(struct Plan { facts, hall, first, former, categories });
 packed!(struct Hall { names, ends, kinds, spots, beside, rows, middle, depth } without { by_name });
 packed!(struct Spot { x, y });
 packed!(struct Row { name, seats });

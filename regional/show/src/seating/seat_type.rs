@@ -34,6 +34,20 @@ pub enum SeatType {
 impl SeatType {
     pub const ALL: [Self; 5] = [Self::Standard, Self::Premium, Self::Vip, Self::Accessible, Self::Companion];
 
+    /// Whether somebody who did not ask for this type may get it.
+    pub(crate) fn is_general(self) -> bool {
+        !matches!(self, Self::Accessible | Self::Companion)
+    }
+
+    /// Higher for better seats.
+    pub fn rank(self) -> u8 {
+        match self {
+            Self::Standard | Self::Accessible | Self::Companion => 0,
+            Self::Premium => 1,
+            Self::Vip => 2,
+        }
+    }
+
     pub fn as_str(self) -> &'static str {
         match self {
             Self::Standard => "standard",

@@ -78,17 +78,24 @@ impl Show {
         }
     }
 
-    /// The statuses of all seats for readers, by index. Nothing is free in a canceled show.
+    /// The statuses of the present hall's seats for readers, in their order. Nothing is free in a canceled show.
     pub fn seat_statuses(&self) -> impl Iterator<Item = SeatStatus> {
-        self.seats.iter().map(|seat| match (self.status, seat.status()) {
-            (ShowStatus::Canceled, SeatStatus::Free) => SeatStatus::Blocked,
-            (_, status) => status,
+        self.seats[self.plan.present().start as usize..].iter().map(|seat| {
+            match (self.status, seat.status()) {
+                (ShowStatus::Canceled, SeatStatus::Free) => SeatStatus::Blocked,
+                (_, status) => status,
+            }
         })
     }
 
-    /// The states of all seats, by index.
+    /// The states of all seats, by index: also those of earlier halls.
     pub fn seat_states(&self) -> impl Iterator<Item = SeatState> {
-        (0..self.plan.seats()).map(|seat| self.seat_state(seat))
+        (0..self.plan.present().end).map(|seat| self.seat_state(seat))
+    }
+
+    /// Whether the seat is free, and in the present hall.
+    pub(crate) fn is_available(&self, seat: u32) -> bool {
+        self.plan.present().contains(&seat) && self.seats[seat as usize].is_free()
     }
 
     /// Whether a seat is free and has no free neighbour once the seats in `taken` are taken. `walls`: the end

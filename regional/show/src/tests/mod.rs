@@ -6,6 +6,7 @@ mod corrections;
 mod counter_sales;
 mod exchanges;
 mod gift_codes;
+mod halls;
 mod imports;
 mod kinds;
 mod limits;

@@ -9,7 +9,7 @@ const PAGE: &str = include_str!("../../../../docs/reference/selling.md");
 
 /// The number of refusals. A new one compiles only after it gets a number in [`kind`], and the test fails
 /// until [`story`] reaches it.
-const KINDS: usize = 34;
+const KINDS: usize = 36;
 
 fn kind(refusal: &Refusal) -> usize {
     match refusal {
@@ -47,6 +47,8 @@ fn kind(refusal: &Refusal) -> usize {
         Refusal::TooManyChanges { .. } => 31,
         Refusal::CategoryNotOffered { .. } => 32,
         Refusal::ShowChanged { .. } => 33,
+        Refusal::SeatNotNamed => 34,
+        Refusal::DoNotFit(_) => 35,
     }
 }
 
@@ -64,6 +66,7 @@ fn story() -> Vec<Refusal> {
 
     no(ids(stage.reserve(ada, &[])));
     no(ids(stage.reserve(ada, &["Z9"])));
+    no(ids(stage.reserve(ada, &[ANY_PLACE])));
     no(ids(stage.reserve(ada, &["A3", "A3"])));
     let dog = vec![("A3".to_owned(), Some("dog".to_owned()))];
     no(ids(stage.reserve_with(Wanted::new(SeatSelection::Seats(dog)))));
@@ -72,6 +75,7 @@ fn story() -> Vec<Refusal> {
     no(ids(stage.reserve(ada, &["A3", "A4"])));
 
     let id = stage.reserve(ada, &["B1"]).unwrap();
+    no(stage.move_to(super::halls::hall(&["w"])));
     no(ids(stage.reserve(UserId::new(), &["B1"])));
     no(ids(stage.reserve(UserId::new(), &["B3"])));
     let unpaid = PaymentId::new(show, stage.now, 9);

@@ -15,6 +15,7 @@ pub(super) const ALL: &[&str] = &[
     FORMAT_1_EXCHANGE,
     super::cash::FORMAT_1_CASH,
     FORMAT_1_LINES,
+    super::halls::FORMAT_1_HALLS,
     super::imports::FORMAT_1_IMPORTS,
     super::programme::FORMAT_1_PROGRAMME,
 ];
@@ -262,6 +263,8 @@ fn the_sample_has_every_kind_of_event() {
         "items_handed_out",
         "seat_limit_changed",
         "seats_moved",
+        "hall_changed",
+        "reseated",
         "confirmation_requested",
         "credited",
         "items_canceled",

@@ -5,6 +5,8 @@
 //! unique; coordinates are finite. A companion seat stands beside an accessible one, by the same definition as in the
 //! rules of selling; halls from before this definition may contain others.
 
+mod plan;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use common::FieldError;

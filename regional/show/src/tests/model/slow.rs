@@ -499,6 +499,7 @@ impl Slow {
                     && wanted.time_zone.as_ref().is_none_or(|zone| *zone == self.facts.time_zone);
                 reasons.already = same || self.canceled || now >= self.starts_at;
             }
+            Command::ChangeHall(_) => unreachable!("`halls.rs` has its random test"),
             Command::MoveSeats(moving) => {
                 self.against_moving(moving, now, &mut reasons);
                 let booking = self.bookings.get(&moving.reservation);
@@ -1213,6 +1214,7 @@ impl Slow {
                     self.facts.time_zone = zone;
                 }
             }
+            Command::ChangeHall(_) => unreachable!("`halls.rs` has its random test"),
             Command::MoveSeats(moving) => self.moves(moving, events, now)?,
             Command::RequestConfirmation { reservation, contact } => {
                 if let Some(contact) = contact {
