@@ -3,13 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
-use show::book::{Book, BookEvent, Worth};
+use show::book::{Book, BookEvent, CodeDigest, PaidWith, Worth};
 use types::{GiftCodeId, PaymentId, RedemptionId, RefundId};
 
 #[derive(Default)]
 pub(super) struct BookLedger {
     left: BTreeMap<GiftCodeId, i64>,
     issued: BTreeMap<GiftCodeId, Worth>,
+    /// The cards of other systems, by their numbers.
+    imported: BTreeMap<CodeDigest, GiftCodeId>,
     blocked: BTreeSet<GiftCodeId>,
     /// For a payment that was taken, the card and the amount that was not put back.
     payments: BTreeMap<PaymentId, Option<(GiftCodeId, i64)>>,
@@ -35,11 +37,22 @@ impl BookLedger {
                 self.issued.insert(issue.id, issue.worth);
                 self.left.insert(issue.id, left).is_none()
             }
+            BookEvent::Imported(card) => {
+                let worth = |amount| Worth::GiftCard { amount, paid_with: PaidWith::Invoice };
+                let issued = self.issued.insert(card.id, worth(card.balance));
+                let left = self.left.insert(card.id, card.balance);
+                // A second import must not fill a card again.
+                let is_unspent = issued == left.map(worth) && !self.blocked.contains(&card.id);
+                self.imported.insert(card.number, card.id) == left.map(|_| card.id)
+                    && is_unspent
+                    && card.balance >= 0
+            }
             BookEvent::CodeAdded { id, .. } => self.left.contains_key(&id),
             BookEvent::Blocked { id } => self.blocked.insert(id),
             BookEvent::SaleReversed { id, amount, paid_with } => {
                 self.blocked.insert(id);
                 self.issued.get(&id) == Some(&Worth::GiftCard { amount: amount.amount, paid_with })
+                    && !self.imported.values().any(|card| *card == id)
                     && self.change(id, amount.amount.saturating_neg())
             }
             BookEvent::Taken { payment, card, amount } => {

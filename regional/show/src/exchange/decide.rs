@@ -65,6 +65,10 @@ fn give_back(
     if reservation.status != ReservationStatus::Paid {
         return Err(Refusal::WrongState("the reservation is not paid"));
     }
+    // Their price is unknown, so the customer would lose it.
+    if reservation.is_imported() {
+        return Err(Refusal::WrongState("another system sold these tickets; only their seats can be changed"));
+    }
     if show.claimed_payments(&reservation).any(|payment| payment.is_disputed()) {
         return Err(Refusal::WrongState("the payment is disputed"));
     }

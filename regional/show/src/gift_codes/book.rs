@@ -12,6 +12,8 @@ use types::{CinemaId, Currency, GiftCodeId, Money, PaymentId, RedemptionId, Refu
 
 pub use super::extension::Extension;
 use super::vouchers::Discount;
+use crate::imports::OldCard;
+use crate::imports::cards::ImportedCards;
 use crate::snapshot::packed;
 use crate::{CommandRecord, Created, Key, Rules};
 
@@ -110,6 +112,8 @@ pub enum BookEvent {
         currency: Currency,
     },
     Issued(Issue),
+    /// A card of another system. A later event for the same card replaces its balance, of which nothing was spent.
+    Imported(OldCard),
     /// An issue was repeated. The first code is not stored and may have reached the caller, so both are valid.
     CodeAdded {
         id: GiftCodeId,
@@ -164,6 +168,9 @@ pub struct GiftCode {
     pub is_blocked: bool,
     #[serde(default)]
     pub is_reversed: bool,
+    /// Another system issued it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_imported: bool,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub extension: Option<Extension>,
     pub issued_at: Timestamp,
@@ -180,12 +187,12 @@ impl GiftCode {
         matches!(self.worth, Worth::GiftCard { paid_with: PaidWith::Free, .. })
     }
 
-    /// The event that takes back the sale, if this is a gift card that has its whole balance.
+    /// The event that takes back the sale, if this is a gift card that was sold here and has its whole balance.
     pub fn reversal(&self) -> Option<BookEvent> {
         let Worth::GiftCard { amount, paid_with } = self.worth else { return None };
         let reversed =
             BookEvent::SaleReversed { id: self.id, amount: Money::new(amount, self.currency), paid_with };
-        (self.left == amount).then_some(reversed)
+        (self.left == amount && !self.is_imported).then_some(reversed)
     }
 
     pub fn is_usable(&self, now: Timestamp) -> bool {
@@ -231,6 +238,7 @@ pub struct Book {
     /// The redemptions that took a use of an [`Extension`].
     pub(super) late_uses: BTreeSet<RedemptionId>,
     digests: BTreeMap<CodeDigest, GiftCodeId>,
+    pub(crate) imported: ImportedCards,
     /// By the id of the idempotency key.
     issues: BTreeMap<[u8; 16], (Key, GiftCodeId)>,
 }
@@ -337,6 +345,7 @@ impl Book {
                         left,
                         is_blocked: false,
                         is_reversed: false,
+                        is_imported: false,
                         extension: None,
                         issued_at,
                         issued_by,
@@ -345,6 +354,7 @@ impl Book {
                 self.digests.insert(digest, id);
                 self.issues.insert(key.id, (key, id));
             }
+            BookEvent::Imported(card) => self.card_imported(card, group),
             BookEvent::CodeAdded { id, digest } => {
                 self.digests.insert(digest, id);
             }
@@ -402,9 +412,9 @@ pub(crate) fn facts(event: &BookEvent, at: Timestamp) -> Option<Created> {
     Some(Created { rules, ..Created::blank(cinema.book(), home.clone(), *cinema, *currency, at) })
 }
 
-packed!(struct Book { codes, debits, refunds, uses, late_uses, digests, issues });
+packed!(struct Book { codes, debits, refunds, uses, late_uses, digests, imported, issues });
 packed!(struct GiftCode {
-    id, currency, worth, left, is_blocked, is_reversed, extension, issued_at, issued_by,
+    id, currency, worth, left, is_blocked, is_reversed, is_imported, extension, issued_at, issued_by,
 });
 packed!(enum Debit { Taken { card, amount, put_back }, Voided { declined } });
 packed!(

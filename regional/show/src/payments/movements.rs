@@ -296,7 +296,7 @@ impl Show {
 
 fn channel_of(reservation: &Reservation) -> SalesChannel {
     match reservation.purpose {
-        Purpose::CounterSale => SalesChannel::Counter,
+        Purpose::CounterSale | Purpose::Imported => SalesChannel::Counter,
         Purpose::Own | Purpose::Unstated => SalesChannel::of(reservation.customer, reservation.origin()),
     }
 }

@@ -191,6 +191,9 @@ struct Rest<'a> {
     from: Option<ReservationId>,
     #[serde(skip_serializing_if = "Option::is_none")]
     to: Option<ReservationId>,
+    /// Present if another system sold the tickets: their barcodes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    i: Option<Vec<(TicketId, &'a str)>>,
 }
 
 fn rest(show: &Show, reservation: &WithId<'_, Reservation>) -> String {
@@ -206,6 +209,9 @@ fn rest(show: &Show, reservation: &WithId<'_, Reservation>) -> String {
         p: show.payments_of(reservation).map(|payment| payment.id).collect(),
         t: reservation.tickets().map(|t| (t.id, name(t.seat), t.status)).collect(),
         w: &reservation.waivers,
+        i: reservation.is_imported().then(|| {
+            reservation.tickets().filter_map(|t| Some((t.id, show.barcode_of(&t)?.as_str()))).collect()
+        }),
         o: reservation.tickets().filter(|t| t.is_outside()).map(|t| t.id).collect(),
         b: (reservation.order.is_some() || has_discount).then(|| show.breakdown(reservation)),
         tiers: reservation.terms().and_then(|terms| terms.refund_tiers.as_deref()),
