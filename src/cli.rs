@@ -29,7 +29,7 @@ pub enum Command {
         #[command(flatten)]
         service: Service,
     },
-    /// Import data through the API
+    /// Import a file through the API; fails if a row is rejected, although the others are imported
     Import {
         #[command(subcommand)]
         what: Import,
@@ -372,20 +372,63 @@ pub enum Database {
 
 #[derive(Subcommand)]
 pub enum Import {
-    /// Import films from a CSV file, as any spreadsheet program saves it, or from JSON lines (`.jsonl`)
+    /// Import films
     Movies {
-        file: PathBuf,
-        /// The file's encoding, such as windows-1250; detected if absent
-        #[arg(long, value_name = "NAME")]
-        charset: Option<String>,
-        /// The running platform's folder: uses its first gateway and its admin account
-        #[arg(long, value_name = "DIR", default_value = ".marquee", env = "MARQUEE_DATA")]
-        data: PathBuf,
-        /// A remote gateway; the account is read from MARQUEE_USERNAME and MARQUEE_PASSWORD, and the code of its second
-        /// factor from MARQUEE_OTP or the terminal
-        #[arg(long, value_name = "URL", conflicts_with = "data")]
-        url: Option<String>,
+        #[command(flatten)]
+        table: ImportFile,
+        /// Import them as this company's own films, and not into the shared catalogue
+        #[arg(long, value_name = "ID")]
+        company: Option<common::CompanyId>,
+        /// The country of the file's local titles and age ratings, such as DE
+        #[arg(long, value_name = "CODE")]
+        country: Option<String>,
     },
+    /// Import a cinema's shows; their films must exist
+    Programme(CinemaImport),
+    /// Import outstanding gift cards with their own codes
+    GiftCards(CinemaImport),
+    /// Import tickets that another system sold; their shows must exist
+    Tickets(CinemaImport),
+}
+
+#[derive(Args)]
+pub struct CinemaImport {
+    #[command(flatten)]
+    pub table: ImportFile,
+    /// The cinema's name or id
+    #[arg(long, value_name = "NAME")]
+    pub cinema: String,
+}
+
+#[derive(Args)]
+pub struct ImportFile {
+    /// CSV as any spreadsheet program saves it, a workbook, or JSON
+    pub file: PathBuf,
+    /// Print what the import would do, and change nothing
+    #[arg(long)]
+    pub dry_run: bool,
+    /// The field of each column, with nothing for one to ignore: `code,,balance`; recognised by their names if absent
+    #[arg(long, value_name = "FIELDS")]
+    pub columns: Option<String>,
+    /// Answer a question that an earlier run has printed; can be repeated
+    #[arg(long = "answer", value_name = "QUESTION:CHOICE")]
+    pub answers: Vec<String>,
+    /// The sheet of a workbook
+    #[arg(long, value_name = "NAME")]
+    pub sheet: Option<String>,
+    /// The line that names the columns, or 0 if none does; detected if absent
+    #[arg(long, value_name = "LINE")]
+    pub header_line: Option<u64>,
+    /// The file's encoding, such as windows-1250; detected if absent
+    #[arg(long, value_name = "NAME")]
+    pub charset: Option<String>,
+    /// The running platform's folder: uses its first gateway and its admin account
+    #[arg(long, value_name = "DIR", default_value = ".marquee", env = "MARQUEE_DATA")]
+    pub data: PathBuf,
+    /// A remote gateway; the account is read from MARQUEE_USERNAME and MARQUEE_PASSWORD, and the code of its second
+    /// factor from MARQUEE_OTP or the terminal
+    #[arg(long, value_name = "URL", conflicts_with = "data")]
+    pub url: Option<String>,
 }
 
 fn past_timestamp(text: &str) -> Result<jiff::Timestamp, String> {

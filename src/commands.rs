@@ -2,6 +2,7 @@
 
 mod archives;
 mod bench;
+mod imports;
 mod operators;
 mod outage;
 mod ready_to_lose;
@@ -14,17 +15,15 @@ use std::time::Instant;
 use anyhow::Context;
 use common::RegionName;
 use common::config::Secret;
-use marquee::api::Api;
-use marquee::import;
-use marquee::launcher::{self, Control, Options, Platform, Progress, Run};
+use marquee::launcher::{self, Control, Options, Platform, Progress};
 use marquee::regions;
 use marquee::services;
 use migrations::Migrated;
 use regional::config::stripe;
 
 use crate::cli::{
-    Command, Ctl, CtlCommand, Database, Databases, GlobalCommand, GlobalService, Import, RaftCommand,
-    RaftService, RegistryAccess, Up,
+    Command, Ctl, CtlCommand, Database, Databases, GlobalCommand, GlobalService, RaftCommand, RaftService,
+    RegistryAccess, Up,
 };
 
 pub async fn run(command: Command) -> anyhow::Result<()> {
@@ -33,9 +32,7 @@ pub async fn run(command: Command) -> anyhow::Result<()> {
         Command::Ctl(ctl) => run_ctl(ctl).await,
         Command::Migrate { kind } => migrate(kind).await,
         Command::Reseal { kind, service } => reseal(kind, service.config.as_deref()).await,
-        Command::Import { what: Import::Movies { file, charset, data, url } } => {
-            import_movies(&file, charset.as_deref(), &data, url).await
-        }
+        Command::Import { what } => imports::run(what).await,
         Command::Verify { databases, json, registry } => verify(databases, json, registry).await,
         Command::RebuildRegistry { databases, registry } => registry::rebuild(&databases, &registry).await,
         Command::AcceptStore { region, databases } => accept_store(&region, databases).await,
@@ -259,52 +256,5 @@ async fn recover_voter(config: Option<&Path>) -> anyhow::Result<()> {
     println!(
         "start it, then start the other voters with empty disks, and run `marquee ctl add-voter` for each"
     );
-    Ok(())
-}
-
-async fn import_movies(
-    file: &Path,
-    charset: Option<&str>,
-    data: &Path,
-    url: Option<String>,
-) -> anyhow::Result<()> {
-    let content = std::fs::read(file).with_context(|| format!("cannot read {}", file.display()))?;
-    let env_var = |name: &str| std::env::var(name).ok().filter(|value| !value.is_empty());
-    let account = env_var("MARQUEE_USERNAME").zip(env_var("MARQUEE_PASSWORD"));
-    let (url, (username, password)) = match url {
-        Some(url) => {
-            (url, account.context("set MARQUEE_USERNAME and MARQUEE_PASSWORD to an admin's credentials")?)
-        }
-        None => {
-            let run = Run::read(data)?;
-            let url = run.gateways.values().next().cloned().context("the platform has no gateway")?;
-            let admin = run.account("admin").map(|a| (a.username.clone(), a.password.clone()));
-            (url, account.or(admin).context("run.json has no admin account")?)
-        }
-    };
-    let api = sign_in::with_password(&Api::new(&url)?, &username, &password).await?;
-    let progress = Progress::new(0, false);
-    let report = import::movies(&api, content, &import::content_type(file, charset), &progress).await;
-    progress.finish();
-    let report = report?;
-    for row in report.rejected_rows() {
-        let (reason, title) = (row.reason.as_deref(), row.title.as_deref());
-        println!("line {}: {} ({})", row.line, reason.unwrap_or("rejected"), title.unwrap_or("no title"));
-    }
-    let not_listed = report.rejected - report.rejected_rows().count();
-    if not_listed > 0 {
-        println!("and {not_listed} more");
-    }
-    println!("\nread as {}", report.encoding);
-    for (outcome, rows) in [
-        ("created", report.created),
-        ("updated", report.updated),
-        ("unchanged", report.unchanged),
-        ("rejected", report.rejected),
-        ("rows", report.total),
-    ] {
-        println!("{outcome:<12} {rows:>7}");
-    }
-    anyhow::ensure!(report.rejected < report.total, "no film was imported");
     Ok(())
 }

@@ -9,6 +9,7 @@ use show::book::{Book, BookCommand, BookEvent, CodeDigest, Debit, GiftCode, Vouc
 use show::{Command, CommandRecord, CommandRequest, Event, Key, Refusal};
 
 use crate::app::App;
+use crate::cinemas::model::Cinema;
 use crate::forward::{self, Call};
 
 #[derive(Serialize, Deserialize)]
@@ -133,6 +134,17 @@ impl BookCall {
         }
         reply
     }
+}
+
+/// The cinema's book, which is created if it has none.
+pub async fn open(app: &App, cinema: &Cinema) -> Result<ShowId, Problem> {
+    let (book, home) = (cinema.id.book(), cinema.region.clone());
+    if app.view.show(book).is_none() {
+        app.view.note(app.registry.create_show(book, &home).await.map_err(unavailable)?);
+    }
+    let open = BookCall::Open(BookEvent::Opened { cinema: cinema.id, home, currency: cinema.currency });
+    forward::call(app, book, &open).await.map_err(unavailable)?;
+    Ok(book)
 }
 
 /// Executes a command for a show.

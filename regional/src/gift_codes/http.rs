@@ -9,7 +9,7 @@ use common::{Amount, CinemaId, GiftCodeId, Problem, clock};
 use http::StatusCode;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
-use show::book::{BookCommand, BookEvent, Issue, PaidWith, Worth};
+use show::book::{BookCommand, Issue, PaidWith, Worth};
 use show::vouchers::{Discount, DiscountType};
 use show::{CashFlow, Refusal};
 use utoipa::ToSchema;
@@ -132,16 +132,12 @@ async fn issue(
     authorized: &Authorized,
     origin: RequestOrigin,
     key: &str,
-    Cinema { id: cinema, currency, region: home, .. }: Cinema,
+    cinema: Cinema,
     worth: Worth,
 ) -> Result<Response, Problem> {
     app.require_version(show::versions::ORDERS)?;
-    let book = cinema.book();
-    if app.view.show(book).is_none() {
-        app.view.note(app.registry.create_show(book, &home).await.map_err(calls::unavailable)?);
-    }
-    let open = BookCall::Open(BookEvent::Opened { cinema, home, currency });
-    forward::call(app, book, &open).await.map_err(calls::unavailable)?;
+    let book = calls::open(app, &cinema).await?;
+    let Cinema { id: cinema, currency, .. } = cinema;
 
     let (id, code) = (GiftCodeId::new(book, clock::now(), rand::random()), Code::generate(book));
     let from = origin.address.map(|address| address.to_string());
@@ -202,7 +198,7 @@ pub(super) struct CodeLookup {
 /// Look up a gift card or voucher
 ///
 /// Returns the balance or the remaining uses, and changes nothing. After ten unusable codes in a minute, the caller gets
-/// 429 `too-many-codes`.
+/// 429 `too-many-codes`. The codes of imported cards have further limits.
 #[utoipa::path(
     post, path = "/v1/gift-codes/lookup", tag = "payments", operation_id = "look_up_gift_code",
     request_body = CodeLookup,
@@ -214,9 +210,10 @@ pub(super) struct CodeLookup {
 pub(super) async fn look_up(
     State(app): State<App>,
     authorized: Authorized,
+    origin: RequestOrigin,
     Json(body): Json<CodeLookup>,
 ) -> Result<Json<GiftCodeView>, Problem> {
-    Ok(Json(lookup::usable(&app, &authorized, body.cinema_id, &body.code).await?.into()))
+    Ok(Json(lookup::usable(&app, (&authorized, origin.address), body.cinema_id, &body.code).await?.into()))
 }
 
 /// Block a gift card or voucher

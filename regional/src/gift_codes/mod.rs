@@ -7,7 +7,9 @@
 mod calls;
 mod code;
 mod company;
+mod guesses;
 mod http;
+pub mod imported;
 mod lookup;
 mod payments;
 mod problems;
@@ -34,10 +36,12 @@ pub const FEATURE: Feature = Feature {
     routes,
     permissions: PERMISSIONS,
     problems: problems::CODES,
-    calls: &[route::<BookCall>()],
+    calls: &[route::<BookCall>(), route::<imported::ImportedCall>()],
     state: |state| {
         state.add(Misses::default());
         state.add(UnmarkedCards::default());
+        state.add(imported::Prefixes::default());
+        state.add(guesses::Guesses::default());
     },
     ..Feature::NONE
 };

@@ -21,8 +21,8 @@ impl Means for GiftCard {
     /// The journal gets the card's id, never its code.
     async fn funds(&self, app: &App, request: PaymentRequest<'_>) -> Result<Funds, Problem> {
         let Some(code) = request.token else { return Ok(Funds::default()) };
-        let PaymentRequest { authorized, handle, reservation, key, .. } = request;
-        let card = match lookup::card_for_show(app, authorized, handle, code, key).await {
+        let PaymentRequest { authorized, address, handle, reservation, key, .. } = request;
+        let card = match lookup::card_for_show(app, (authorized, address), handle, code, key).await {
             // A retry gets its payment, even if the card's cinema has left the company since.
             Err(_) if handle.read(|show| show.has_executed(key)) => return Ok(Funds::default()),
             found => found?,

@@ -18,7 +18,7 @@ pub const CODES: &[ProblemCode] = &[
     ProblemCode::new(
         "too-many-codes",
         &[429],
-        "The account has entered ten unusable codes of gift cards or vouchers in a minute.",
-        "Check the code, and wait `Retry-After` seconds.",
+        "The account has entered ten unusable codes of gift cards or vouchers in a minute, or a limit on the codes of imported cards is reached.",
+        "Check the code, and wait `Retry-After` seconds. The counter still accepts imported cards.",
     ),
 ];

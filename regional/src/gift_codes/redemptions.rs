@@ -48,10 +48,11 @@ pub async fn redeem(
     Json(body): Json<EnteredCode>,
 ) -> Result<Response, ErrorResponse> {
     let (handle, _) = load_authorized(&app, &authorized, reservation).await?;
+    let address = origin.address;
     let caller = CallerContext::new(&authorized, origin, false);
     let operation = format!("POST /v1/reservations/{reservation}/vouchers");
     let used_key = caller.key(&key, &operation, &body)?;
-    let found = lookup::for_show(&app, &authorized, &handle, &body.code, used_key).await?;
+    let found = lookup::for_show(&app, (&authorized, address), &handle, &body.code, used_key).await?;
     let Worth::Voucher { discount, .. } = found.worth else { return Err(lookup::unusable().into()) };
 
     let (show, voucher) = (reservation.show(), found.id);

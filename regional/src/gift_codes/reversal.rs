@@ -24,7 +24,7 @@ use crate::shifts::check_cash;
     params(("id" = GiftCodeId, Path)),
     responses(
         (status = 200, description = "The empty card", body = GiftCodeView),
-        (status = 409, description = "`no-open-shift`. `wrong-state`: the card was used, or it is a voucher",
+        (status = 409, description = "`no-open-shift`. `wrong-state`: the card was used or imported, or it is a voucher",
          body = ProblemDetails, content_type = "application/problem+json"),
     )
 )]
@@ -51,7 +51,7 @@ pub(super) async fn reverse(
         Some(card @ GiftCode { is_reversed: true, .. }) => Ok(Json(card.into())),
         _ => Err(Problem::conflict(
             "wrong-state",
-            "only the sale of a gift card with its whole balance can be reversed",
+            "only a gift card that was sold here and has its whole balance can be reversed",
         )),
     }
 }

@@ -35,6 +35,9 @@ struct GiftCardView {
     paid_with: PaidWith,
     /// Its sale was taken back.
     reversed: bool,
+    /// Present if another system issued it. `amount` is then its balance at the import.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    imported: Option<bool>,
 }
 
 #[derive(Serialize, ToSchema)]
@@ -57,7 +60,8 @@ impl From<GiftCode> for GiftCodeView {
         let (gift_card, voucher) = match worth {
             Worth::GiftCard { amount, paid_with } => {
                 let (amount, balance) = (Money::new(amount, currency), Money::new(left, currency));
-                (Some(GiftCardView { amount, balance, paid_with, reversed: code.is_reversed }), None)
+                let (reversed, imported) = (code.is_reversed, code.is_imported.then_some(true));
+                (Some(GiftCardView { amount, balance, paid_with, reversed, imported }), None)
             }
             Worth::Voucher { discount, uses, valid_from, valid_until } => (
                 None,

@@ -119,10 +119,12 @@ pub(super) async fn pay(
         return Err(Problem::forbidden().into());
     }
     let counted = Counted::of(reservation.buyer().filter(|_| token.is_some()), origin.address);
+    let address = origin.address;
     let caller = CallerContext::new(&authorized, origin, needs_staff);
     let operation = format!("POST /v1/reservations/{id}/payments");
     let request = PaymentRequest {
         authorized: &authorized,
+        address,
         handle: &handle,
         reservation: &reservation,
         token,

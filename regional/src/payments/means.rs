@@ -24,6 +24,8 @@ pub(super) fn of(app: &App, method: Method) -> &'static dyn Means {
 /// A caller's request to pay for a reservation to which the caller has access.
 pub struct PaymentRequest<'a> {
     pub authorized: &'a Authorized,
+    /// The caller's network address.
+    pub address: Option<std::net::IpAddr>,
     pub handle: &'a ShowHandle,
     pub reservation: &'a Reservation,
     pub token: Option<&'a str>,

@@ -1,7 +1,7 @@
 //! The API for tickets and check-in.
 
 use axum::extract::State;
-use axum::response::{IntoResponse, Response};
+use axum::response::Response;
 use common::authz::Authorized;
 use common::authz::jwt::JwkSet;
 use common::http::{Json, Path};
@@ -11,6 +11,7 @@ use engine::leaders::{CommandResult, ShowHandle};
 use http::{HeaderMap, StatusCode, header};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
+use show::imports::Barcode;
 use show::{CheckIn, Command, Exit, Refusal, Reservation, ScanPurpose, Show, Ticket, TicketStatus, UndoScan};
 use utoipa::ToSchema;
 
@@ -139,7 +140,7 @@ fn view(
 #[serde(deny_unknown_fields)]
 #[schema(example = json!({ "ticket": "eyJ0eXAiOiJ0aWNrZXQrand0In0.eyJzZWF0IjoiQTEifQ.c2lnbmF0dXJl", "nonce": "door-1-000042" }))]
 pub(super) struct Scan {
-    /// The text of the QR code. Whitespace and control characters, which some scanners add, are ignored.
+    /// The text of the QR code, or the barcode of an imported ticket. Whitespace and control characters, which some scanners add, are ignored.
     // Any QR code fits, so that a foreign one gets `not-a-ticket`.
     #[schema(max_length = 8192)]
     ticket: String,
@@ -246,6 +247,26 @@ fn token_in(scanned: &str) -> String {
     }
 }
 
+/// The ticket of this show that a token names, or else the barcode of another system.
+async fn ticket_in(app: &App, show: ShowId, scan: &Scan) -> Result<TicketId, Problem> {
+    let text = token_in(&scan.ticket);
+    let Ok(claims) = app.state::<TicketKeys>().verify(&text) else {
+        let (handle, purpose) = (app.engine.leaders.get(show).await?, scan.purpose.unwrap_or_default());
+        let found = Barcode::new(&text)
+            .and_then(|barcode| handle.read(|show| show.ticket_of_barcode(&barcode, &scan.nonce, purpose)));
+        return match found {
+            Some(ticket) => Ok(ticket),
+            None => Err(handle.if_current(Problem::from(Refusal::UnknownTicket)).await),
+        };
+    };
+    if claims.show != show || claims.sub.show() != show {
+        return Err(
+            Problem::conflict("wrong-show", "this ticket is for another show").with("show_id", claims.show)
+        );
+    }
+    Ok(claims.sub)
+}
+
 async fn record_scan(
     app: &App,
     authorized: &Authorized,
@@ -253,16 +274,7 @@ async fn record_scan(
     show: ShowId,
     body: &Scan,
 ) -> Result<Response, ErrorResponse> {
-    let claims = app
-        .state::<TicketKeys>()
-        .verify(&token_in(&body.ticket))
-        .map_err(|_| Problem::from(Refusal::UnknownTicket).into_response())?;
-    if claims.show != show || claims.sub.show() != show {
-        return Err(Problem::conflict("wrong-show", "this ticket is for another show")
-            .with("show_id", claims.show)
-            .into());
-    }
-    let (ticket, nonce, at) = (claims.sub, body.nonce.clone(), body.at);
+    let (ticket, nonce, at) = (ticket_in(app, show, body).await?, body.nonce.clone(), body.at);
     let purpose = body.purpose.unwrap_or_default();
     let command = match purpose {
         ScanPurpose::Entry => {

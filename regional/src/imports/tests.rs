@@ -1,0 +1,243 @@
+//! The three imports in one region with a real Postgres.
+
+use common::catalogue::Movie;
+use common::{CinemaId, MovieId, UserId, clock};
+use engine::testing::{owned_by, show_with};
+use jiff::civil::{Date, Weekday};
+use serde_json::{Value, json};
+use tokio_util::sync::{CancellationToken, DropGuard};
+
+use crate::movies::store;
+use crate::testing::box_office::{BoxOffice, Caller};
+use crate::testing::{Answer, wait_until};
+
+/// A cinema in Berlin with `Hall 1` and `Hall 2` of the seats A1 to B4, a price card, and the film `Paper Moons`.
+struct House {
+    office: BoxOffice,
+    cinema: CinemaId,
+    _projector: DropGuard,
+}
+
+async fn new_cinema(office: &BoxOffice) -> CinemaId {
+    let cinema = json!({"name": "Lichtburg", "address": "Main Street 1", "latitude": 52.5, "longitude": 13.4,
+        "time_zone": "Europe/Berlin", "currency": "EUR"});
+    let cinema: CinemaId = office.region.write("POST", "/v1/cinemas", cinema).await.id().parse().unwrap();
+    owned_by(&office.region.app.engine, cinema.book(), "eu", 1);
+    cinema
+}
+
+/// The last Sunday of this month in the next year, on which the clocks change in March and in October.
+fn last_sunday(month: i8) -> Date {
+    let year = clock::now().to_zoned(jiff::tz::TimeZone::UTC).year() + 1;
+    jiff::civil::date(year, month, 1).nth_weekday_of_month(-1, Weekday::Sunday).unwrap()
+}
+
+/// The outcome of each row, or the code of the reason for which it is left out.
+fn outcomes(report: &Value) -> Vec<&str> {
+    let rows = report["rows"].as_array().unwrap();
+    rows.iter().map(|row| row["code"].as_str().or(row["outcome"].as_str()).unwrap()).collect()
+}
+
+impl House {
+    async fn open() -> Self {
+        let (office, stop) = (BoxOffice::open().await, CancellationToken::new());
+        let (cinema, region) = (new_cinema(&office).await, &office.region);
+        for name in ["Hall 1", "Hall 2"] {
+            let hall = json!({"name": name, "grid": {"rows": 2, "seats": 4}});
+            assert_eq!(region.write("POST", &format!("/v1/cinemas/{cinema}/halls"), hall).await.status, 201);
+        }
+        let card = json!({"currency": "EUR", "rules": [{"name": "Always", "prices": [{"seat_type": "standard", "category": "adult", "amount": 1000}]}]});
+        let stored = region.write("PUT", &format!("/v1/cinemas/{cinema}/price-card"), card).await;
+        assert!(stored.status.is_success(), "{}", stored.body);
+        let film = json!({"id": MovieId::new(), "title": "Paper Moons", "runtime_min": 100, "cast": [], "version": 1});
+        let film: Movie = serde_json::from_value(film).unwrap();
+        store::put(&region.app.pool.get().await.unwrap(), &film, false).await.unwrap();
+        drop(region.project(&stop));
+        Self { office, cinema, _projector: stop.drop_guard() }
+    }
+
+    async fn import_into(&self, cinema: CinemaId, kind: &str, file: &str) -> Value {
+        let region = &self.office.region;
+        let token = format!("Bearer {}", region.token(UserId::new(), "manager", "eu"));
+        let path = format!("/v1/cinemas/{cinema}/imports/{kind}");
+        let answer = region.send_text("POST", &path, &[("authorization", &token)], Some(file.into())).await;
+        assert_eq!(answer.status, 200, "{}", answer.body);
+        answer.body
+    }
+
+    async fn import(&self, kind: &str, file: &str) -> Value {
+        self.import_into(self.cinema, kind, file).await
+    }
+
+    async fn count(&self, from: &str) -> i64 {
+        let select = format!("SELECT count(*) FROM {from}");
+        self.office.region.app.pool.get().await.unwrap().query_one(&select, &[]).await.unwrap().get(0)
+    }
+
+    async fn wait_for_shows(&self, count: i64) {
+        let own = format!("shows WHERE cinema_id = '{}'", self.cinema.0);
+        wait_until("the shows are listed", async || self.count(&own).await == count).await;
+    }
+
+    async fn show(&self, report: &Value, row: usize) -> Value {
+        self.office
+            .region
+            .get(&format!("/v1/shows/{}", report["rows"][row]["id"].as_str().unwrap()))
+            .await
+            .body
+    }
+
+    async fn look_up(&self, caller: &Caller<'_>, code: &str) -> Answer {
+        caller
+            .send("POST", "/v1/gift-codes/lookup", "k", json!({"cinema_id": self.cinema, "code": code}))
+            .await
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_programme_is_imported_once_also_across_changes_of_the_clocks() {
+    let (house, spring, autumn) = (House::open().await, last_sunday(3), last_sunday(10));
+    let file = format!(
+        "Datum;Uhrzeit;Saal;Film;Format;Sprache;Status\n{spring};14:00;Saal 1;paper moons;IMAX 3D;Englisch;\n\
+         {spring};14:00;Hall 1;Paper Moons;;;\n{spring};15:00;Hall 1;Paper Moons;;;\n{spring};02:30;Hall 1;Paper Moons;;;\n\
+         {autumn};02:30;Hall 1;Paper Moons;;;\n{autumn};20:00;Studio;Paper Moons;;;\n{autumn};20:00;Hall 1;Moons;;;\n\
+         {autumn};22:00;Hall 1;Paper Moons;;;storniert\n2020-01-01;20:00;Hall 1;Paper Moons;;;\n"
+    );
+    let preview = house.import("programme?dry_run=true&answers=night-show:same-date", &file).await;
+    let mut expected = [
+        "created",
+        "repeated-row",
+        "hall-busy",
+        "no-such-time",
+        "open-question",
+        "open-question",
+        "unknown-film",
+        "not-valid",
+        "past-show",
+    ];
+    assert_eq!(outcomes(&preview), expected, "{preview}");
+    assert_eq!(house.count("hall_bookings").await, 0);
+
+    let hall = preview["questions"][2]["choices"][1]["id"].as_str().unwrap();
+    let answered =
+        format!("programme?answers=night-show:same-date,repeated-hour:second,which-hall.studio:{hall}");
+    let done = house.import(&answered, &file).await;
+    expected[4..6].fill("created");
+    assert_eq!(outcomes(&done), expected, "{done}");
+    let first = house.show(&done, 0).await;
+    assert_eq!(first["starts_at_local"], format!("{spring}T14:00:00+02:00"));
+    assert_eq!((&first["attributes"], &first["audio_language"]), (&json!(["3d", "imax"]), &json!("en")));
+    assert_eq!(house.show(&done, 4).await["starts_at_local"], format!("{autumn}T02:30:00+01:00"));
+    assert_eq!(house.show(&done, 5).await["hall_name"], "Hall 2");
+
+    house.wait_for_shows(3).await;
+    let again = house.import(&answered, &file).await;
+    assert_eq!(outcomes(&again), expected.map(|was| if was == "created" { "unchanged" } else { was }));
+    let changed = house.import(&answered, &file.replace("Englisch", "de")).await;
+    assert_eq!(changed["rows"][0]["changes"], json!([{"field": "audio_language", "from": "en", "to": "de"}]));
+    assert_eq!(house.show(&changed, 0).await["audio_language"], "de");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn imported_tickets_admit_by_their_barcodes_and_appear_in_no_takings() {
+    let (house, day) = (House::open().await, last_sunday(5));
+    let planned =
+        house.import("programme", &format!("start,hall,film\n{day} 20:00,Hall 1,Paper Moons\n")).await;
+    let show = house.show(&planned, 0).await["id"].as_str().unwrap().to_owned();
+    house.wait_for_shows(1).await;
+    let file = format!(
+        "Barcode,Date,Time,Row,Seat\n004711,{day},20:00,A,1\nGROUP-1,{day},20:00,B,\"1, 2\"\n4712,{day},20:00,A,1\n\
+         1.23457E+12,{day},20:00,A,2\n4713,{day},20:00,,\"A3, Z9\"\n4714,{day},21:00,A,4\n"
+    );
+    let sold = async || house.show(&planned, 0).await["availability"]["sold"].clone();
+    let preview = house.import("tickets?dry_run=true", &file).await;
+    assert_eq!(sold().await, 0);
+    let done = house.import("tickets", &file).await;
+    assert_eq!(outcomes(&done), outcomes(&preview));
+    assert_eq!(outcomes(&done)[..3], ["created", "created", "seat-taken"], "{done}");
+    assert_eq!(outcomes(&done)[4..], ["unknown-seat", "unknown-show"]);
+    assert_eq!((&done["rows"][3]["outcome"], sold().await), (&json!("rejected"), json!(3)));
+
+    let door = house.office.sign_in("employee");
+    let scan = async |ticket: &str, nonce: &str| {
+        let scan = json!({"ticket": ticket, "nonce": nonce});
+        let answer = door.send("POST", &format!("/v1/shows/{show}/check-ins"), nonce, scan).await;
+        answer.body["seat"].as_str().unwrap_or(answer.code()).to_owned()
+    };
+    for (ticket, nonce, result) in [
+        ("]C0group1\r\n", "a", "B1"),
+        ("GROUP-1", "a", "B1"),
+        ("GROUP-1", "b", "B2"),
+        ("GROUP-1", "c", "already-admitted"),
+        ("4712", "d", "not-a-ticket"),
+    ] {
+        assert_eq!(scan(ticket, nonce).await, result, "{ticket}");
+    }
+    let list = format!("/v1/shows/{show}/reservations");
+    wait_until("the door's list has the barcode", async || {
+        let listed = door.get(&list).await.body;
+        let is_it = |order: &Value| order["imported"] == true && order["tickets"][0]["barcode"] == "4711";
+        listed["items"].as_array().is_some_and(|orders| orders.iter().any(is_it))
+    })
+    .await;
+
+    let cancel = format!("/v1/reservations/{}/cancel", done["rows"][0]["id"].as_str().unwrap());
+    assert_eq!(door.send("POST", &cancel, "c", json!({})).await.status, 200);
+    assert_eq!(outcomes(&house.import("tickets", &file).await)[..2], ["unchanged", "unchanged"]);
+    assert_eq!(scan("0000000004711", "e").await, "canceled");
+    wait_until("the cancellation is listed", async || {
+        house.count("reservations WHERE status = 'canceled'").await == 1
+    })
+    .await;
+    assert_eq!((house.count("movements").await, house.count("payments").await), (0, 0));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn imported_cards_pay_in_the_company_and_are_not_filled_again() {
+    let mut house = House::open().await;
+    let (cinema, other) = (house.cinema, new_cinema(&house.office).await);
+    house.office.show = show_with(&house.office.region.app.engine, |facts| facts.cinema = cinema).await;
+    let file = "Gutscheincode;PIN;Guthaben\nREX-0042;;25,00 €\n000777;815;7,50\nREX-0050;1234;1.000,00\nREX-0051;;0,00\n\
+                REX-0052;;5,00\nrex 0052;;6,00\nREX-0053;;-1,00\n";
+    let expected =
+        ["created", "created", "created", "no-balance", "repeated-code", "repeated-code", "invalid-value"];
+    let preview = house.import_into(other, "gift-cards?dry_run=true", file).await;
+    assert_eq!(outcomes(&preview), expected, "{preview}");
+    assert_eq!(outcomes(&house.import_into(other, "gift-cards", file).await), expected);
+    assert_eq!(outcomes(&house.import("gift-cards", file).await)[0], "card-of-other-cinema");
+
+    let long = |tails: [u8; 3]| {
+        tails
+            .iter()
+            .zip(1..)
+            .fold("code,balance".to_owned(), |file, (tail, n)| format!("{file}\n60345612345678{n}{tail},5"))
+    };
+    for (tails, outcome) in [([0, 0, 0], "bad-code"), ([0, 7, 0], "created")] {
+        assert_eq!(outcomes(&house.import("gift-cards?dry_run=true", &long(tails)).await), [outcome; 3]);
+    }
+
+    let ann = house.office.sign_in("customer");
+    assert_eq!(house.look_up(&ann, "000777").await.code(), "gift-code-unusable");
+    assert_eq!(house.look_up(&ann, "000777 0815").await.body["gift_card"]["balance"]["amount"], 750);
+    let pay = format!("/v1/reservations/{}/payments", ann.reserve("r", &["A1"]).await.id());
+    let paid = ann.send("POST", &pay, "p", json!({"method": "gift_card", "token": "rex0042"})).await;
+    assert_eq!(paid.body["status"], "completed", "{}", paid.body);
+
+    assert_eq!(outcomes(&house.import_into(other, "gift-cards", file).await)[..3], ["unchanged"; 3]);
+    let later =
+        house.import_into(other, "gift-cards", &file.replace("25,00", "20,00").replace("7,50", "2,50")).await;
+    assert_eq!(outcomes(&later)[..3], ["card-in-use", "updated", "unchanged"]);
+    assert_eq!(house.look_up(&ann, "REX-0042").await.body["gift_card"]["balance"]["amount"], 1500);
+    assert_eq!(house.count("movements WHERE kind = 'gift_card_sale'").await, 0);
+
+    // Each guess has a new account. The counts begin again at every full hour.
+    let mut refused = 0;
+    for n in 0..62 {
+        let guesser = house.office.sign_in_from("203.0.113.9", "customer");
+        refused +=
+            i32::from(house.look_up(&guesser, &format!("REX-1{n:03}")).await.code() == "too-many-codes");
+    }
+    assert!(refused > 0);
+    let cashier = house.office.sign_in_from("203.0.113.9", "employee");
+    assert_eq!(house.look_up(&cashier, "REX-0042").await.status, 200);
+}
