@@ -38,6 +38,7 @@ const BUDGETS = {
   'staff-import': 80,
   'staff-door': 80,
   'staff-shows': 80,
+  'staff-films': 80,
   'staff-prices': 80,
   'staff-cinemas': 80,
   'staff-settings': 80,

@@ -1,6 +1,8 @@
 import { read } from '../../api/client.ts';
 import { browse } from '../../text/browse.ts';
+import { language } from '../../text/language.ts';
 import { useLoad } from '../../ui/hooks.ts';
+import { localFilm } from '../../ui/local-film.ts';
 import { idInAddress, mount, setTitle } from '../../ui/mount.tsx';
 import { Poster } from '../../ui/poster/index.tsx';
 import { paletteOf } from '../../ui/poster/palette.ts';
@@ -11,10 +13,18 @@ import { Programme } from '../browse/programme.tsx';
 
 async function load() {
   const id = idInAddress();
-  const [film, shows] = await Promise.all([
+  const [stored, shows] = await Promise.all([
     read('/v1/movies/{id}', { path: { id } }),
     read('/v1/shows', { query: { movie_id: id, limit: 200 } }),
   ]);
+  const common = <T,>(values: T[]) => (new Set(values).size === 1 ? values[0] : undefined);
+  const local = localFilm(stored, language, common(shows.items.map(show => show.country)) ?? undefined);
+  // Tickets have the title and the rating of their show, so the page has them too where all shows agree.
+  const film = {
+    ...local,
+    title: (stored.localized && common(shows.items.map(show => show.title))) ?? local.title,
+    rating: common(shows.items.map(show => show.age_rating?.label)) ?? local.rating,
+  };
   setTitle(film.title);
   return { film, shows: shows.items };
 }
@@ -31,6 +41,13 @@ function FilmPage() {
         <h1>{film.title}</h1>
         <p class="lead">{filmFacts(film)}</p>
         {film.synopsis && <p class="synopsis">{film.synopsis}</p>}
+        {film.trailer_url && (
+          <p>
+            <a class="button" href={film.trailer_url} target="_blank" rel="noopener noreferrer nofollow">
+              {browse.trailer}
+            </a>
+          </p>
+        )}
         <dl>
           {film.director && (
             <>

@@ -22,4 +22,5 @@ export const browse: typeof en = {
     `${plural(halls, { one: '# Saal', other: '# Säle' })}, ${plural(seats, { one: '# Platz', other: '# Plätze' })}`,
   director: 'Regie',
   cast: 'Mit',
+  trailer: 'Trailer ansehen',
 };

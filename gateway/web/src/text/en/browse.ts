@@ -23,4 +23,5 @@ export const browse = {
     `${plural(halls, { one: '# screen', other: '# screens' })}, ${plural(seats, { one: '# seat', other: '# seats' })}`,
   director: 'Directed by',
   cast: 'With',
+  trailer: 'Watch the trailer',
 };
