@@ -206,3 +206,41 @@ walk('the pictures of the team and the audit log', async () => {
   await page.goto('/staff/audit');
   await picture(page, 'audit-log', page.getByText('joined the team'));
 });
+
+walk('the pictures of free seating and of a move', async () => {
+  const { cinema, show } = await emptyDemoShow();
+  for (const count of [4, 2, 5, 3, 6]) await sell(show.id, count);
+  const hall = await post(`/v1/cinemas/${cinema.id}/halls`, { name: 'Salon', grid: { rows: 3, seats: 6 } });
+  const page = await visitAs('admin', '/staff', { ...DESK, viewport: { width: 1100, height: 960 } });
+  await workAt(page, cinema);
+  await page.goto(`/staff/shows?day=${show.business_date}`);
+  await page.locator(`[data-stop="${show.id}"]`).dblclick();
+  await page.getByRole('button', { name: 'Move to another hall now' }).click();
+  await page.getByRole('dialog', { name: 'Move to another hall' }).getByLabel('Hall').selectOption(hall.id);
+  await picture(page, 'move-show', page.getByText('1 booking does not fit'));
+
+  await post(`/v1/shows/${show.id}/change-hall`, { hall_id: show.hall_id, free_seating: true });
+  const customer = await visit(`/shows/${show.id}`, DESK);
+  await customer
+    .getByRole('button', { name: /^One more: Places/ })
+    .first()
+    .click({ clickCount: 2 });
+  await picture(customer, 'free-seating', customer.getByText('2 tickets'));
+});
+
+walk('the picture of a film', async () => {
+  const age_rating = { label: 'FSK 12', min_age: 12, accompanied_from: 6 };
+  const { id } = await post('/v1/movies', {
+    title: 'The Salt Road',
+    runtime_min: 104,
+    release_date: new Date(now()).toISOString().slice(0, 10),
+    genre: 'Drama',
+    director: 'Ines Kolb',
+    distributor: 'Harbour Pictures',
+    cast: ['Mara Lind', 'Jon Okafor'],
+    synopsis: 'Two sisters drive their father’s last load across the mountains.',
+    localized: [{ country: 'DE', title: 'Die Salzstraße', age_rating }],
+  });
+  const page = await visitAs('admin', `/staff/films?film=${id}`, { ...DESK, viewport: { width: 1100, height: 1000 } });
+  await picture(page, 'film', page.getByLabel('Local title'));
+});

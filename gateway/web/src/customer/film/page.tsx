@@ -18,7 +18,7 @@ async function load() {
     read('/v1/shows', { query: { movie_id: id, limit: 200 } }),
   ]);
   const common = <T,>(values: T[]) => (new Set(values).size === 1 ? values[0] : undefined);
-  const local = localFilm(stored, language, common(shows.items.map(show => show.country)) ?? undefined);
+  const local = localFilm(stored, common(shows.items.map(show => show.country)) ?? undefined, language);
   // Tickets have the title and the rating of their show, so the page has them too where all shows agree.
   const film = {
     ...local,

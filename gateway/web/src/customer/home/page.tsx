@@ -2,7 +2,9 @@ import { useState } from 'preact/hooks';
 
 import { read } from '../../api/client.ts';
 import { browse } from '../../text/browse.ts';
+import { language } from '../../text/language.ts';
 import { useLoad, useNow } from '../../ui/hooks.ts';
+import { localFilm } from '../../ui/local-film.ts';
 import { mount, setTitle } from '../../ui/mount.tsx';
 import { ProblemPage } from '../../ui/problem.tsx';
 import { DayPicker } from '../browse/day-picker.tsx';
@@ -21,7 +23,11 @@ async function load() {
   ]);
   const region = cinemas.items[0]?.region;
   const films = region ? await read('/v1/movies', { query: { showing_in: region, limit: 200 } }) : { items: [] };
-  return { shows: shows.items, cinemas: cinemas.items, films: films.items, region };
+  // The cinemas of a region can be in several countries; then the visitor's language decides.
+  const countries = new Set(cinemas.items.map(({ country }) => country ?? undefined));
+  const country = countries.size === 1 ? [...countries][0] : undefined;
+  const local = films.items.map(film => localFilm(film, country, country ? undefined : language));
+  return { shows: shows.items, cinemas: cinemas.items, films: local, region };
 }
 
 function Home() {
