@@ -21,7 +21,7 @@ use common::authz::Permission;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-pub use self::model::{Conflict, Entry, List, MAX_ENTRIES, Outcome, Publication, ShowChange, ShowRemoval};
+pub use self::model::{Conflict, List, MAX_ENTRIES, Outcome, Publication, ShowChange};
 pub use self::publish::{check, publish};
 use crate::feature::Feature;
 use crate::forward;

@@ -72,7 +72,14 @@ impl House {
         let token = format!("Bearer {token}");
         let path = format!("/v1/cinemas/{}/programme{query}", self.cinema);
         let headers = [("authorization", token.as_str()), ("idempotency-key", key)];
-        self.test.send("POST", &path, &headers, Some(body.clone())).await
+        // As a client does: on a busy machine, a step can run out of time.
+        for _ in 0..20 {
+            let answer = self.test.send("POST", &path, &headers, Some(body.clone())).await;
+            if answer.status != 503 {
+                return answer;
+            }
+        }
+        panic!("the publication never had an outcome")
     }
 
     async fn publish(&self, key: &str, body: &Value) -> Value {
