@@ -109,6 +109,8 @@ impl Report {
                     format!("{field}: {} -> {}", from.as_deref().unwrap_or("-"), to.as_deref().unwrap_or("-"))
                 }
             });
+            // The changes of a new film are all its values.
+            let changes = changes.filter(|_| self.dry_run || row.outcome == "updated");
             let said: Vec<String> = row.reason.iter().cloned().chain(changes).collect();
             if !said.is_empty() {
                 lines.push(format!("line {}: {}: {} ({title})", row.line, row.outcome, said.join("; ")));

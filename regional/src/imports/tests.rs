@@ -46,7 +46,7 @@ impl House {
             let hall = json!({"name": name, "grid": {"rows": 2, "seats": 4}});
             assert_eq!(region.write("POST", &format!("/v1/cinemas/{cinema}/halls"), hall).await.status, 201);
         }
-        let card = json!({"currency": "EUR", "rules": [{"name": "Always", "prices": [{"seat_type": "standard", "category": "adult", "amount": 1000}]}]});
+        let card = json!({"currency": "EUR", "terms": {}, "rules": [{"name": "Always", "prices": [{"seat_type": "standard", "category": "adult", "amount": 1000}]}]});
         let stored = region.write("PUT", &format!("/v1/cinemas/{cinema}/price-card"), card).await;
         assert!(stored.status.is_success(), "{}", stored.body);
         let film = json!({"id": MovieId::new(), "title": "Paper Moons", "runtime_min": 100, "cast": [], "version": 1});
@@ -126,7 +126,7 @@ async fn a_programme_is_imported_once_also_across_changes_of_the_clocks() {
     assert_eq!(outcomes(&done), expected, "{done}");
     let first = house.show(&done, 0).await;
     assert_eq!(first["starts_at_local"], format!("{spring}T14:00:00+02:00"));
-    assert_eq!((&first["attributes"], &first["audio_language"]), (&json!(["3d", "imax"]), &json!("en")));
+    assert_eq!((&first["attributes"], &first["audio_language"]), (&json!(["imax", "3d"]), &json!("en")));
     assert_eq!(house.show(&done, 4).await["starts_at_local"], format!("{autumn}T02:30:00+01:00"));
     assert_eq!(house.show(&done, 5).await["hall_name"], "Hall 2");
 

@@ -4,6 +4,7 @@
 import { call } from '../api/client.ts';
 import { now } from '../api/clock.ts';
 import { Problem } from '../api/problem.ts';
+import { ticketOfBarcode } from './barcode.ts';
 import { markAdmitted } from './lists.ts';
 import { type DoorList, keepAdmission } from './memory.ts';
 import { type TicketClaims, verifyTicket } from './token.ts';
@@ -13,8 +14,10 @@ import { decideAlone, type KnownTicket, type Reason, type Verdict } from './verd
 const PATIENCE_MS = 700;
 const REASONS: Reason[] = ['not-a-ticket', 'wrong-show', 'already-admitted', 'canceled', 'refunded'];
 
-/** Decides about the text of a QR code. */
+/** Decides about the text of a QR code, or the barcode of an imported ticket. */
 export async function admitCode(list: DoorList, token: string): Promise<Verdict> {
+  const imported = ticketOfBarcode(list.tickets, token);
+  if (imported) return admitKnown(list, imported, token);
   let claims: TicketClaims | undefined;
   let alone: Verdict;
   try {
@@ -28,13 +31,13 @@ export async function admitCode(list: DoorList, token: string): Promise<Verdict>
     // The browser does not support Ed25519, so only the server can tell.
     alone = { admitted: false, reason: 'unknown', alone: true };
   }
-  const ticket = claims && { id: claims.sub, seat: claims.seat, category: alone.category ?? '' };
+  const ticket = claims && { id: claims.sub, seat: alone.seat ?? claims.seat, category: alone.category ?? '' };
   return decide(list, ticket, alone, token);
 }
 
-/** Decides about a ticket that was found by its booking's reference. */
-export const admitKnown = (list: DoorList, known: KnownTicket): Promise<Verdict> =>
-  decide(list, known, decideAlone({ sub: known.id, show: list.id, seat: known.seat }, list.id, known));
+/** Decides about a ticket that was found by its booking's reference, or by this barcode. */
+export const admitKnown = (list: DoorList, known: KnownTicket, barcode?: string): Promise<Verdict> =>
+  decide(list, known, decideAlone({ sub: known.id, show: list.id, seat: known.seat }, list.id, known), barcode);
 
 async function decide(
   list: DoorList,
@@ -46,6 +49,8 @@ async function decide(
   const at = new Date(now()).toISOString();
   const answer = await checkOnServer(list.id, nonce, ticket, token);
   const verdict = answer ?? alone;
+  // Of the tickets with one barcode, the server may have admitted another.
+  ticket = list.tickets.find(({ id }) => id === answer?.ticket) ?? ticket;
   if (verdict.admitted && ticket) {
     // The server may have admitted the ticket although its answer was late; the nonce makes the upload a repeat.
     if (!answer) await keepAdmission({ nonce, show: list.id, ticket: ticket.id, seat: ticket.seat, token, at });
@@ -66,8 +71,12 @@ async function checkOnServer(
   const ask = async (): Promise<Verdict | undefined> => {
     try {
       const body = { ticket: token ?? (await tokenOf(ticket!.id)), nonce };
-      const { seat, category } = await call('post', '/v1/shows/{id}/check-ins', { path: { id }, body, signal });
-      return { admitted: true, seat, category };
+      const { seat, category, ticket_id } = await call('post', '/v1/shows/{id}/check-ins', {
+        path: { id },
+        body,
+        signal,
+      });
+      return { admitted: true, seat, category, ticket: ticket_id };
     } catch (error) {
       const reason = error instanceof Problem && REASONS.find(reason => reason === error.code);
       if (!reason) return undefined;

@@ -1,9 +1,12 @@
 import { useState } from 'preact/hooks';
 
+import { isAnonymous, seatLabel } from '../order/places.ts';
 import { door as text } from '../text/door.ts';
 import { Button } from '../ui/button.tsx';
+import { categoryName } from '../ui/category.ts';
 import { Field } from '../ui/field.tsx';
 import { useSubmit } from '../ui/hooks.ts';
+import { barcodeIn, ticketOfBarcode } from './barcode.ts';
 import { Inside } from './inside.tsx';
 import type { DoorList } from './memory.ts';
 import type { KnownTicket } from './verdict.ts';
@@ -25,12 +28,14 @@ export function ByReference({ list, onCode, onSearch, onAdmit, onChange }: Props
     const code = typed.trim();
     if (!code) return;
     setTyped('');
-    const isReference = /^\w{4,12}$/.test(code);
+    const isReference = /^\w{4,12}$/.test(code) && !ticketOfBarcode(list.tickets, code);
     setReference(isReference ? code.toUpperCase() : undefined);
     if (isReference) onSearch(code.toUpperCase());
     else await onCode(code);
   });
-  const found = list.tickets.filter(ticket => ticket.reference === reference);
+  // The search loads the list again, which may then have a barcode that it lacked.
+  const barcode = barcodeIn(reference ?? '');
+  const found = list.tickets.filter(ticket => ticket.reference === reference || ticket.barcode === barcode);
   return (
     <>
       <form class="typed" onSubmit={run}>
@@ -52,10 +57,14 @@ export function ByReference({ list, onCode, onSearch, onAdmit, onChange }: Props
           {!found.length && <li>{text.noBooking(reference)}</li>}
           {found.map(ticket => (
             <li key={ticket.id}>
-              <strong>{ticket.seat}</strong>
+              <strong>{seatLabel(ticket.seat)}</strong>
+              {isAnonymous(ticket.seat) && <span>{categoryName(ticket.category, undefined)}</span>}
               {ticket.status !== 'valid' && <span>{ticket.outside ? text.outside : text.statuses[ticket.status]}</span>}
               {(ticket.status === 'valid' || ticket.outside) && (
-                <Button onClick={() => onAdmit(ticket)} aria-label={text.admitSeat(ticket.seat)}>
+                <Button
+                  onClick={() => onAdmit(ticket)}
+                  aria-label={isAnonymous(ticket.seat) ? undefined : text.admitSeat(ticket.seat)}
+                >
                   {text.admit}
                 </Button>
               )}

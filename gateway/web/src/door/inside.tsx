@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 
 import { once } from '../api/attempt.ts';
 import { call } from '../api/client.ts';
+import { isAnonymous } from '../order/places.ts';
 import { Note } from '../staff/frame/note.tsx';
 import { door as text } from '../text/door.ts';
 import { Button } from '../ui/button.tsx';
@@ -39,16 +40,20 @@ export function Inside({ list, ticket: { id, seat }, onDone }: Props) {
   return (
     <>
       {list.show.re_entry && (
-        <Button busy={leaving.busy} onClick={leaving.run} aria-label={text.leaveSeat(seat)}>
+        <Button
+          busy={leaving.busy}
+          onClick={leaving.run}
+          aria-label={isAnonymous(seat) ? undefined : text.leaveSeat(seat)}
+        >
           {text.leave}
         </Button>
       )}
-      <Button onClick={() => ask(true)} aria-label={text.undoSeat(seat)}>
+      <Button onClick={() => ask(true)} aria-label={isAnonymous(seat) ? undefined : text.undoSeat(seat)}>
         {text.undo}
       </Button>
       <Note problem={leaving.problem} />
       {isAsking && (
-        <Dialog title={text.undoSeat(seat)} onClose={() => ask(false)}>
+        <Dialog title={isAnonymous(seat) ? text.undo : text.undoSeat(seat)} onClose={() => ask(false)}>
           <form onSubmit={undoing.run}>
             <Field
               label={text.undoReason}

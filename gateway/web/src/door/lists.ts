@@ -15,9 +15,9 @@ export async function loadList(id: string): Promise<DoorList> {
     allPages(cursor => call('get', '/v1/shows/{id}/reservations', { path, query: { limit: 200, cursor } })),
   ]);
   const tickets = reservations.flatMap(({ tickets, seats, reference }) =>
-    tickets.map(({ id, seat, status, outside }): KnownTicket => {
+    tickets.map(({ id, seat, status, outside, barcode }): KnownTicket => {
       const category = seats.find(place => place.seat === seat)?.category ?? '';
-      return { id, seat, status, outside, reference, category };
+      return { id, seat, status, outside, reference, category, barcode: barcode ?? undefined };
     }),
   );
   const list: DoorList = { id, show, keys, tickets, loadedAt };

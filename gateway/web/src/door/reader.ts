@@ -1,6 +1,7 @@
 // Finds QR codes in the camera's picture: with the browser's own detector, else with WebAssembly.
 
-type Read = (video: HTMLVideoElement) => Promise<string | undefined>;
+/** `allFormats`: also the barcodes of other systems, which takes longer. */
+type Read = (video: HTMLVideoElement, allFormats: boolean) => Promise<string | undefined>;
 
 interface Detector {
   detect(source: HTMLVideoElement): Promise<{ rawValue: string }[]>;
@@ -21,7 +22,8 @@ export const prepareReader = (): Promise<Read> =>
 async function createReader(): Promise<Read> {
   if ('BarcodeDetector' in globalThis && (await BarcodeDetector.getSupportedFormats()).includes('qr_code')) {
     const detector = new BarcodeDetector({ formats: ['qr_code'] });
-    return async video => (await detector.detect(video))[0]?.rawValue;
+    const ofAll = new BarcodeDetector({ formats: await BarcodeDetector.getSupportedFormats() });
+    return async (video, allFormats) => (await (allFormats ? ofAll : detector).detect(video))[0]?.rawValue;
   }
   return (await import('./zxing.ts')).readCode;
 }
@@ -30,7 +32,11 @@ async function createReader(): Promise<Read> {
 const PAUSE_MS = 60;
 
 /** Shows the back camera in `video` and reports every code that it sees. Returns a function that stops it. */
-export async function watchCamera(video: HTMLVideoElement, onCode: (text: string) => void): Promise<() => void> {
+export async function watchCamera(
+  video: HTMLVideoElement,
+  onCode: (text: string) => void,
+  needsAllFormats: () => boolean,
+): Promise<() => void> {
   const constraints = { video: { facingMode: 'environment', width: { ideal: 1280 } } };
   const [read, stream] = await Promise.all([prepareReader(), navigator.mediaDevices.getUserMedia(constraints)]);
   video.srcObject = stream;
@@ -39,7 +45,7 @@ export async function watchCamera(video: HTMLVideoElement, onCode: (text: string
   void (async () => {
     while (isRunning) {
       try {
-        const text = document.hidden || video.readyState < 2 ? undefined : await read(video);
+        const text = document.hidden || video.readyState < 2 ? undefined : await read(video, needsAllFormats());
         if (text && isRunning) onCode(text);
       } catch (error) {
         // One damaged picture must not end the scanner.

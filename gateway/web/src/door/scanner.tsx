@@ -1,6 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
 
 import type { Show } from '../api/types.ts';
+import { seatLabel } from '../order/places.ts';
 import { Note } from '../staff/frame/note.tsx';
 import { useEvery } from '../staff/frame/use-every.ts';
 import { door as text } from '../text/door.ts';
@@ -87,7 +88,8 @@ export function Scanner({ showId, shows }: { showId: string; shows: Show[] }) {
     }
     setWatching(true);
     try {
-      stop.current = await watchCamera(video.current!, onCode);
+      const hasBarcodes = () => !!now.current?.tickets.some(({ barcode }) => barcode);
+      stop.current = await watchCamera(video.current!, onCode, hasBarcodes);
     } catch (error) {
       setWatching(false);
       throw error;
@@ -142,7 +144,7 @@ export function Scanner({ showId, shows }: { showId: string; shows: Show[] }) {
           <ul>
             {conflicts.map(({ seat, reason }) => (
               <li key={seat}>
-                <strong>{seat}</strong>: {text.reasons[reason]}
+                <strong>{seatLabel(seat)}</strong>: {text.reasons[reason]}
               </li>
             ))}
           </ul>

@@ -1,4 +1,5 @@
 import type { Show } from '../api/types.ts';
+import { seatTitle } from '../order/places.ts';
 import { door as text } from '../text/door.ts';
 import { categoryName, categoryOf } from '../ui/category.ts';
 import { clockTime, instant } from '../ui/time.ts';
@@ -28,7 +29,7 @@ export function VerdictPanel({ verdict, terms, shows }: Props) {
         <p class="word">{admitted ? text.admitted : text.reasons[reason!]}</p>
         {seat && (
           <p>
-            {text.seat(seat)} {category && `· ${categoryName(category, terms)}`}
+            {seatTitle(seat)} {category && `· ${categoryName(category, terms)}`}
           </p>
         )}
         {admitted && proof && (

@@ -32,6 +32,8 @@ export interface KnownTicket {
   seat: string;
   category: string;
   reference: string;
+  /** The code of the system that sold it. */
+  barcode?: string | undefined;
   status: 'valid' | 'admitted' | 'canceled' | 'refunded';
   /** The visitor left and may enter again. */
   outside?: boolean;
@@ -45,7 +47,8 @@ export interface KnownTicket {
  */
 export function decideAlone(claims: TicketClaims | undefined, showId: string, known: KnownTicket | undefined): Verdict {
   if (!claims) return { admitted: false, reason: 'not-a-ticket', alone: true };
-  const { seat, show } = claims;
+  // A ticket that was printed before its show moved names the old seat.
+  const [seat, show] = [known?.seat ?? claims.seat, claims.show];
   if (show !== showId) return { admitted: false, reason: 'wrong-show', seat, show, alone: true };
   const category = known?.category;
   if (!known || known.status === 'valid' || (known.status === 'admitted' && known.outside)) {

@@ -13,12 +13,12 @@ const WIDTH_PX = 800;
 const canvas = document.createElement('canvas');
 const context = canvas.getContext('2d', { willReadFrequently: true })!;
 
-export async function readCode(video: HTMLVideoElement): Promise<string | undefined> {
+export async function readCode(video: HTMLVideoElement, allFormats: boolean): Promise<string | undefined> {
   const scale = Math.min(1, WIDTH_PX / video.videoWidth);
   canvas.width = video.videoWidth * scale;
   canvas.height = video.videoHeight * scale;
   context.drawImage(video, 0, 0, canvas.width, canvas.height);
   const picture = context.getImageData(0, 0, canvas.width, canvas.height);
-  const [found] = await readBarcodes(picture, { formats: ['QRCode'], maxNumberOfSymbols: 1 });
+  const [found] = await readBarcodes(picture, { formats: allFormats ? [] : ['QRCode'], maxNumberOfSymbols: 1 });
   return found?.text;
 }

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
+import { ticketOfBarcode } from '../../src/door/barcode.ts';
 import { type PublicKey, verifyTicket } from '../../src/door/token.ts';
 import { decideAlone, type KnownTicket } from '../../src/door/verdict.ts';
 
@@ -43,4 +44,19 @@ test('without the server: signature, show, then the list of known tickets', () =
   assert.equal(reason(claims, 'shw_1', { ...known, status: 'admitted' }), 'already-admitted');
   assert.equal(reason(claims, 'shw_1', { ...known, status: 'admitted', outside: true }), 'admitted');
   assert.equal(reason(claims, 'shw_1', { ...known, status: 'canceled' }), 'canceled');
+});
+
+test('an old barcode finds a ticket that still admits, however the scanner writes it', () => {
+  const ticket = (id: string, status: KnownTicket['status'], barcode?: string) =>
+    ({ id, status, barcode, seat: id, category: '', reference: '' }) satisfies KnownTicket;
+  const tickets = [
+    ticket('a', 'canceled', '42'),
+    ticket('b', 'admitted', '42'),
+    ticket('c', 'valid', '42'),
+    ticket('d', 'valid', '0X7'),
+    ticket('e', 'valid'),
+  ];
+  const found = [']E00000042\r\n', '0x-7', 'X7', '000', ''].map(text => ticketOfBarcode(tickets, text)?.id);
+  assert.deepEqual(found, ['c', 'd', undefined, undefined, undefined]);
+  assert.equal(ticketOfBarcode(tickets.slice(0, 2), '42')?.id, 'b');
 });

@@ -6,6 +6,7 @@ import type { Payment, Reservation } from '../../api/types.ts';
 import { ExchangeNote, useExchange } from '../../customer/reservation/exchange.tsx';
 import { Breakdown } from '../../order/breakdown.tsx';
 import { itemsOf, orderedCategory } from '../../order/lines.ts';
+import { isAnonymous, seatLabel } from '../../order/places.ts';
 import { ReceiptsLink } from '../../order/receipts-link.tsx';
 import { booking as bookingText } from '../../text/booking.ts';
 import { bookings as text } from '../../text/bookings.ts';
@@ -58,6 +59,7 @@ export function Booking({ reservation, onChange }: Props) {
   // Canceled seats are no longer among the reservation's seats.
   const canceled = tickets.filter(({ seat }) => !seats.some(other => other.seat === seat));
   const canCancel = tickets.some(ticket => ticket.status === 'valid' || ticket.status === 'admitted');
+  const barcodes = [...new Set(tickets.flatMap(({ barcode }) => barcode ?? []))];
   const canCancelItems = status === 'paid' && itemsOf(reservation).length > 0 && !reservation.items_handed_out_at;
   return (
     <article class="booking panel">
@@ -71,6 +73,7 @@ export function Booking({ reservation, onChange }: Props) {
         <p class="person">{personOf(reservation).join(', ') || withoutPerson(reservation)}</p>
         <p class="soft">{text.bookedAt(instant(reservation.created_at))}</p>
       </header>
+      {reservation.imported && <p class="notice">{text.imported(barcodes.join(', '))}</p>}
       <ExchangeNote reservation={reservation} page={PAGE} />
       <div class="table">
         <table>
@@ -90,19 +93,19 @@ export function Booking({ reservation, onChange }: Props) {
               const ticket = tickets.findLast(ticket => ticket.seat === seat);
               return (
                 <tr key={seat}>
-                  <th scope="row">{seat}</th>
+                  <th scope="row">{seatLabel(seat)}</th>
                   <td>
                     {orderedCategory(category, reservation.breakdown)}
-                    {type !== 'standard' && `, ${ui.seatTypes[type]}`}
+                    {type !== 'standard' && !isAnonymous(seat) && `, ${ui.seatTypes[type]}`}
                   </td>
                   <td>{ticket ? bookingText.ticketStatus[ticket.status] : '–'}</td>
-                  <td class="number">{money(price)}</td>
+                  <td class="number">{reservation.imported ? '–' : money(price)}</td>
                 </tr>
               );
             })}
             {canceled.map(({ id, seat, status }) => (
               <tr key={id} class="canceled">
-                <th scope="row">{seat}</th>
+                <th scope="row">{seatLabel(seat)}</th>
                 <td />
                 <td>{bookingText.ticketStatus[status]}</td>
                 <td />
@@ -111,11 +114,13 @@ export function Booking({ reservation, onChange }: Props) {
           </tbody>
         </table>
       </div>
-      {reservation.breakdown && <Breakdown breakdown={reservation.breakdown} total={reservation.total} />}
+      {reservation.breakdown && !reservation.imported && (
+        <Breakdown breakdown={reservation.breakdown} total={reservation.total} />
+      )}
       <HandOut reservation={reservation} />
       <p class="actions">
         {tickets.some(ticket => ticket.status === 'valid') && <PrintButton reservation={reservation} primary />}
-        <ReceiptsLink reservation={reservation} />
+        {!reservation.imported && <ReceiptsLink reservation={reservation} />}
         {status === 'reserved' && (
           <>
             <a class="button primary" href={`/staff/counter/${show_id}?reservation=${id}`}>
@@ -128,9 +133,11 @@ export function Booking({ reservation, onChange }: Props) {
         )}
         {canCancel && <Button onClick={() => open('cancel')}>{text.cancelSeats}</Button>}
         {canCancelItems && <Button onClick={() => open('items')}>{text.cancelItems}</Button>}
-        {status === 'paid' && <Button onClick={() => open('move')}>{corrections.otherSeat}</Button>}
-        {status === 'paid' && exchange.button}
-        {(status === 'paid' || status === 'reserved') && (
+        {status === 'paid' && !show.free_seating && (
+          <Button onClick={() => open('move')}>{corrections.otherSeat}</Button>
+        )}
+        {status === 'paid' && !reservation.imported && exchange.button}
+        {(status === 'paid' || status === 'reserved') && !reservation.imported && (
           <Button onClick={() => open('confirm')}>{corrections.confirmation}</Button>
         )}
       </p>

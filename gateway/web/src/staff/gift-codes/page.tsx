@@ -3,6 +3,7 @@
 import { useState } from 'preact/hooks';
 
 import { call } from '../../api/client.ts';
+import { store, stored } from '../../api/storage.ts';
 import type { Cinema, GiftCode } from '../../api/types.ts';
 import { CodeNote, discountText } from '../../customer/reservation/code-dialog.tsx';
 import { giftCodes as text } from '../../text/gift-codes.ts';
@@ -19,17 +20,29 @@ import { mountStaff } from '../frame/staff-page.tsx';
 import { IssueCard, IssueVoucher } from './issue.tsx';
 
 const worth = ({ gift_card, voucher }: GiftCode) =>
-  gift_card ? `${text.card}, ${money(gift_card.amount)} (${text.means[gift_card.paid_with]})` : discountText(voucher!);
+  gift_card
+    ? `${text.card}, ${money(gift_card.amount)} (${gift_card.imported ? text.imported : text.means[gift_card.paid_with]})`
+    : discountText(voucher!);
 
 const left = ({ gift_card, voucher }: GiftCode) =>
   gift_card ? money(gift_card.balance) : text.usesLeft(voucher!.uses_left, voucher!.uses);
 
-const isUnused = ({ gift_card }: GiftCode) => !!gift_card && gift_card.balance.amount === gift_card.amount.amount;
+const isUnused = ({ gift_card }: GiftCode) =>
+  !!gift_card && !gift_card.imported && gift_card.balance.amount === gift_card.amount.amount;
+
+/** The code that the search box has found, as a list. It is shown once. */
+function takeFound() {
+  const found = stored<GiftCode>('sessionStorage', 'found-code');
+  store('sessionStorage', 'found-code', undefined);
+  return found && { items: [found], next_cursor: null };
+}
 
 function GiftCodes({ cinema }: { cinema: Cinema }) {
   const load = (cursor?: string) =>
     call('get', '/v1/cinemas/{id}/gift-codes', { path: { id: cinema.id }, query: { cursor } });
-  const { data, problem, reload, update } = useLoad(load);
+  const { data, problem, reload, update } = useLoad<Awaited<ReturnType<typeof load>>>(
+    async () => takeFound() ?? load(),
+  );
   const [issued, setIssued] = useState<GiftCode>();
   const [toBlock, setToBlock] = useState<GiftCode>();
   const [toReverse, setToReverse] = useState<GiftCode>();
@@ -66,7 +79,9 @@ function GiftCodes({ cinema }: { cinema: Cinema }) {
   return (
     <>
       <h1 class="staff-title">{text.title}</h1>
-      <p class="soft">{text.scope}</p>
+      <p class="soft">
+        {text.scope} <a href="/staff/import?kind=gift-cards">{text.importCards}</a>
+      </p>
       <div class="issue-forms">
         <IssueCard cinema={cinema} onIssued={onIssued} />
         <IssueVoucher cinema={cinema} onIssued={onIssued} />

@@ -24,6 +24,8 @@ export const bookings: typeof en = {
     refunded: 'Erstattet',
   },
   bookedAt: at => `Gebucht am ${at}.`,
+  imported: barcodes =>
+    `Ein anderes System hat diese Tickets verkauft (${barcodes}). Marquee schickt dazu keine Mails und erstattet bei einer Stornierung nichts.`,
   noContact: 'Kein Name und keine E-Mail-Adresse.',
   ownBooking: 'Ihre eigene Buchung.',
   unknownAccount: 'Online gebucht. Das Konto wurde gelöscht oder ist gerade nicht lesbar.',

@@ -3,6 +3,8 @@ import type { giftCodes as en } from '../en/gift-codes.ts';
 export const giftCodes: typeof en = {
   title: 'Gutscheine und Karten',
   scope: 'Geschenkkarten gelten in allen Ihren Kinos mit dieser Währung, Gutscheine nur in diesem Kino.',
+  importCards: 'Karten eines anderen Systems importieren',
+  imported: 'Importiert',
   issueCard: 'Geschenkkarte ausstellen',
   issueVoucher: 'Gutschein ausstellen',
   card: 'Geschenkkarte',

@@ -18,6 +18,8 @@ export const bookings = {
   accountsUnavailable: 'Customers who booked online cannot be searched at the moment. Their codes still work.',
   states: { reserved: 'Not paid', paid: 'Paid', canceled: 'Canceled', expired: 'Expired', refunded: 'Refunded' },
   bookedAt: (at: string) => `Booked ${at}.`,
+  imported: (barcodes: string) =>
+    `Another system sold these tickets (${barcodes}). Marquee sends no mail about them, and refunds nothing if they are canceled.`,
   noContact: 'No name or email address.',
   ownBooking: 'Your own booking.',
   unknownAccount: 'Booked online. The account was deleted, or cannot be read at the moment.',

@@ -1,6 +1,8 @@
 export const giftCodes = {
   title: 'Gift cards and vouchers',
   scope: 'Gift cards are valid in all your cinemas that have this currency, vouchers only in this cinema.',
+  importCards: 'Import the cards of another system',
+  imported: 'Imported',
   issueCard: 'Issue gift card',
   issueVoucher: 'Issue voucher',
   card: 'Gift card',

@@ -13,7 +13,7 @@ export const redeem = {
     'gift-code-unusable': 'This code is wrong, used up, or not valid in this cinema at present.',
     'gift-codes-unavailable': 'Gift cards and vouchers are not available now. Please try again or pay in another way.',
     'amount-too-small': 'The rest would be too small to be charged. Please pay it without this gift card.',
-    'too-many-codes': 'Too many wrong codes. Please wait a minute.',
+    'too-many-codes': 'Too many codes were tried. Please try again later, or use the card at the counter.',
     'payment-declined': 'Nothing was taken from the gift card. Please check the code again.',
     'wrong-state': 'This code does not lower the price of this order any further.',
   },
