@@ -1,6 +1,6 @@
 //! Turns the request for a move into its command. Nothing here has an effect.
 
-use common::{HallId, Problem, ReservationId};
+use common::{FieldError, HallId, Problem, ReservationId};
 use jiff::SignedDuration;
 use show::{
     ChangeHall, Command, CommandRequest, Decision, Event, PlanRow, PriceLine, Show, ShowHall, seat_types,
@@ -67,8 +67,10 @@ pub(super) async fn validate(
     let hall = halls::current(app, request.hall_id).await?.filter(|hall| hall.cinema_id == facts.cinema);
     let hall = hall.ok_or_else(|| Problem::invalid("hall_id", "the show's cinema has no such hall"))?;
     let mut free_seating = facts.rules.free_seating;
+    // Prices are checked below, against the new seats.
+    let without_prices = ShowPatch { prices: None, ..patch.clone() };
     let shows::PreparedChange { command: mut also, before, mut after } =
-        shows::prepare_change(app, show, patch).await?;
+        shows::prepare_change(app, show, &without_prices).await?;
     if hall.hall_id != facts.hall {
         hall.require_open()?;
         // What the show has from its old hall, it gets from the new one. What was chosen for the show stays.
@@ -84,6 +86,16 @@ pub(super) async fn validate(
     }
     let free_seating = request.free_seating.unwrap_or(free_seating);
     let rows = hall.layout.plan(free_seating);
+    if let Some(prices) = &patch.prices {
+        let mut faults = Vec::new();
+        let mut fault = |field: String, message: String| faults.push(FieldError { field, message });
+        if patch.prices_from_card == Some(true) {
+            fault("prices_from_card".into(), "cannot be combined with `prices`".into());
+        }
+        also.prices =
+            Some(shows::own_prices(prices, facts.currency, &seat_types(&rows), free_seating, &mut fault));
+        common::http::reject_invalid_fields(faults)?;
+    }
     let mut changed = facts.clone();
     (changed.format, changed.details) = also.details.applied_to(facts);
     changed.starts_at = after.from;

@@ -225,7 +225,7 @@ fn set_prices(
 }
 
 /// Prices that were set by hand. With free seating, only standard places need one.
-pub(super) fn own_prices(
+pub fn own_prices(
     prices: &[NewPrice],
     currency: Currency,
     in_hall: &BTreeSet<SeatType>,

@@ -24,7 +24,7 @@ pub(crate) use self::booking::{Occupancy, require_free};
 pub(crate) use self::booking_recovery::require_complete as require_bookings;
 pub(crate) use self::change::{PreparedChange, ShowPatch, prepare_change};
 pub(crate) use self::corrections::Corrector;
-pub(crate) use self::create::{NewShow, begin, prepare};
+pub(crate) use self::create::{NewShow, begin, own_prices, prepare};
 pub(crate) use self::http::manage::reason;
 pub use self::http::rendered_maps;
 use self::http::{events, manage, staff};

@@ -12,7 +12,9 @@ const FIRST_WAIT_MS = 1000;
 const LONGEST_WAIT_MS = 30_000;
 
 export interface Feed {
-  /** Sets the only listener. It first receives all earlier events. */
+  /** Names the layout that the page has. If the show has or gets another, the feed stops and calls `reload`. */
+  expect(layout: string, reload: () => void): void;
+  /** Sets the only listener. It begins with a snapshot. */
   listen(listener: FeedEvents): void;
   close(): void;
 }
@@ -25,18 +27,27 @@ export function followSeats(showId: string): Feed {
   let source: EventSource | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let wait = FIRST_WAIT_MS;
+  let expected: [layout: string, reload: () => void] | undefined;
+  const seats = `/v1/shows/${encodeURIComponent(showId)}/seats`;
 
   const open = () => {
     close();
-    source = new EventSource(`/v1/shows/${encodeURIComponent(showId)}/seats/events?format=compact`);
+    source = new EventSource(`${seats}/events?format=compact`);
     source.addEventListener('snapshot', event => {
       wait = FIRST_WAIT_MS;
-      const { statuses } = JSON.parse(event.data) as { statuses: string };
-      emit(to => to.snapshot(statuses));
+      const { statuses, layout } = JSON.parse(event.data) as { statuses: string; layout: string };
+      emit(to => {
+        if (!expected || layout === expected[0]) return to.snapshot(statuses);
+        close();
+        to.live(false);
+        // Not all visitors at once. The browser may keep the old layout for a minute.
+        const renew = () => void fetch(`${seats}?format=layout`, { cache: 'reload' }).then(expected![1], open);
+        timer = setTimeout(renew, wait * (0.5 + Math.random()));
+      });
     });
     source.addEventListener('change', event => {
-      const { seats } = JSON.parse(event.data) as { seats: { seat: string; status: string }[] };
-      emit(to => to.change(seats));
+      const change = JSON.parse(event.data) as { seats: { seat: string; status: string }[] };
+      emit(to => to.change(change.seats));
     });
     source.addEventListener('open', () => emit(to => to.live(true)));
     source.addEventListener('error', () => {
@@ -58,7 +69,12 @@ export function followSeats(showId: string): Feed {
   document.addEventListener('visibilitychange', onVisibility);
   if (!document.hidden) open();
   return {
+    expect(...next) {
+      if (expected) open();
+      expected = next;
+    },
     listen(next) {
+      if (listener) open();
       listener = next;
       for (const event of early.splice(0)) event(next);
     },

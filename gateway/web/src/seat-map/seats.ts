@@ -1,6 +1,6 @@
 // A hall's seats and their positions relative to each other.
 
-import type { PlacedSeat, SeatType } from '../api/types.ts';
+import type { PlacedSeat, SeatType, Show } from '../api/types.ts';
 
 /** Status letters of the compact seat map: free, held, sold, blocked. */
 export type Status = 'f' | 'h' | 's' | 'b';
@@ -86,3 +86,7 @@ export function nearest(seats: Seat[], x: number, y: number): Seat | undefined {
   }
   return best;
 }
+
+/** Differs between two states of a show if they have other seats. */
+export const seatsKey = ({ hall_id, layout_version, free_seating }: Show): string =>
+  [hall_id, layout_version, free_seating].join();

@@ -1,6 +1,7 @@
 // Makes a calendar entry (RFC 5545).
 
 import type { Reservation } from '../../api/types.ts';
+import { seatList } from '../../order/places.ts';
 
 const stamp = (instant: string) => new Date(instant).toISOString().replace(/[-:]|\.\d+/g, '');
 const escaped = (text: string) => text.replace(/[\\;,]/g, '\\$&').replaceAll('\n', '\\n');
@@ -33,7 +34,7 @@ export function calendarText({ id, reference, show, seats, created_at }: Reserva
     `DTSTART:${stamp(show.starts_at)}`,
     `SUMMARY:${escaped(show.title)}`,
     `LOCATION:${escaped(`${show.cinema_name}, ${show.hall_name}`)}`,
-    `DESCRIPTION:${escaped(`${seats.map(({ seat }) => seat).join(', ')}\n${reference}\n${address}`)}`,
+    `DESCRIPTION:${escaped(`${seatList(seats)}\n${reference}\n${address}`)}`,
     'END:VEVENT',
     'END:VCALENDAR',
     '',

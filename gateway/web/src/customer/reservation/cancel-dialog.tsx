@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { once } from '../../api/attempt.ts';
 import { call } from '../../api/client.ts';
 import type { Reservation } from '../../api/types.ts';
+import { ticketTitle } from '../../order/places.ts';
 import { booking as text } from '../../text/booking.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -17,7 +18,8 @@ interface Props {
 }
 
 /** Cancels some or all tickets, after showing the refund that the API quotes. */
-export function CancelDialog({ reservation: { id, tickets }, onDone, onClose }: Props) {
+export function CancelDialog({ reservation, onDone, onClose }: Props) {
+  const { id, tickets } = reservation;
   const valid = tickets.filter(ticket => ticket.status === 'valid').map(ticket => ticket.seat);
   const [seats, setSeats] = useState(valid);
   const path = { id };
@@ -44,7 +46,8 @@ export function CancelDialog({ reservation: { id, tickets }, onDone, onClose }: 
           <legend>{text.cancelWhich}</legend>
           {valid.map(seat => (
             <label key={seat}>
-              <input type="checkbox" checked={seats.includes(seat)} onChange={() => toggle(seat)} /> {text.seat} {seat}
+              <input type="checkbox" checked={seats.includes(seat)} onChange={() => toggle(seat)} />{' '}
+              {ticketTitle(seat, reservation)}
             </label>
           ))}
         </fieldset>

@@ -5,9 +5,11 @@ import { useState } from 'preact/hooks';
 import { once } from '../../api/attempt.ts';
 import { call, read } from '../../api/client.ts';
 import type { ReservedSeat, Show } from '../../api/types.ts';
+import { isAnonymous, ticketTitle, wantedSeat } from '../../order/places.ts';
 import { pricingOf } from '../../order/pricing.ts';
 import type { Seat } from '../../seat-map/seats.ts';
 import { exchange as text } from '../../text/exchange.ts';
+import { freeSeating } from '../../text/free-seating.ts';
 import { show as showText } from '../../text/show.ts';
 import { Button } from '../../ui/button.tsx';
 import { useLoad, useSubmit } from '../../ui/hooks.ts';
@@ -38,7 +40,8 @@ export function ExchangeDialog(props: Props) {
               <legend>{text.which}</legend>
               {seats.map(({ seat }) => (
                 <label key={seat}>
-                  <input type="checkbox" checked={!kept.includes(seat)} onChange={() => toggle(seat)} /> {seat}
+                  <input type="checkbox" checked={!kept.includes(seat)} onChange={() => toggle(seat)} />{' '}
+                  {isAnonymous(seat) ? ticketTitle(seat, props.reservation) : seat}
                 </label>
               ))}
             </fieldset>
@@ -73,12 +76,13 @@ async function showings(id: string): Promise<Show[]> {
 function NewSeats({ show, hall, old, reservation, page, onClose }: Props & ShowAndHall & { old: ReservedSeat[] }) {
   const { map, setMap, known } = useLiveMap({ show, hall });
   const [picked, setPicked] = useState<Seat[]>([]);
-  const chosen = picked.slice(-old.length);
+  const placeLike = ({ type }: ReservedSeat) => hall.seats.find(seat => seat.type === type) ?? hall.seats[0]!;
+  const chosen = show.free_seating ? old.map(placeLike) : picked.slice(-old.length);
   const { prices } = pricingOf(show, reservation.customer_id ? 'online' : 'counter', page.startsWith('/staff'));
   const offered = { ...show, prices };
   const seats = chosen.map((seat, at) => {
     const { category } = old[at]!;
-    return { seat: seat.name, category: priceOf(offered, seat, category) ? category : usualCategory(offered) };
+    return wantedSeat(seat, priceOf(offered, seat, category) ? category : usualCategory(offered));
   });
   const path = { id: reservation.id };
   const body = { show_id: show.id, seats, old_seats: old.map(({ seat }) => seat) };
@@ -110,11 +114,13 @@ function NewSeats({ show, hall, old, reservation, page, onClose }: Props & ShowA
   return (
     <>
       <p>
-        {text.how(old.length)} {hasFood && text.food}
+        {show.free_seating ? freeSeating.exchange : text.how(old.length)} {hasFood && text.food}
       </p>
-      <Map show={offered} hall={hall} chosen={chosen} known={known} onPick={pick} onReady={setMap} />
+      {!show.free_seating && (
+        <Map show={offered} hall={hall} chosen={chosen} known={known} onPick={pick} onReady={setMap} />
+      )}
       <p role="status">
-        {showText.chosen(chosen.map(seat => seat.name))}{' '}
+        {!show.free_seating && showText.chosen(chosen.map(seat => seat.name))}{' '}
         {quote && (
           <>
             {text.amounts(money(quote.total), money(quote.credit))} {quote.fee.amount > 0 && text.fee(money(quote.fee))}{' '}

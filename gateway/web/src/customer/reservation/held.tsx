@@ -34,7 +34,7 @@ export function Held({ reservation, terms, pending, isTest, hasFailed, deadline,
   });
   const names = seats.map(({ seat }) => seat);
   const suggested = stored<{ seats: string[] }>('sessionStorage', `suggested.${id}`)?.seats ?? names;
-  const isOther = suggested.some(seat => !names.includes(seat));
+  const isOther = !reservation.show.free_seating && suggested.some(seat => !names.includes(seat));
   return (
     <>
       {!pending && <Countdown deadline={deadline} onEnd={reload} />}

@@ -6,6 +6,7 @@ import { Seats } from './seats.tsx';
 /** An expired, canceled or refunded reservation. Expired seats can be chosen again with one click. */
 export function Over({ reservation }: { reservation: Reservation }) {
   const { status, show_id, seats, show } = reservation;
+  const isRepeatable = status === 'expired' && !show.free_seating;
   const names = seats.map(({ seat }) => seat).join(',');
   const canBuy = Date.parse(show.starts_at) > now();
   return (
@@ -16,9 +17,9 @@ export function Over({ reservation }: { reservation: Reservation }) {
         <p class="actions">
           <a
             class="button primary"
-            href={`/shows/${show_id}${status === 'expired' ? `?seats=${encodeURIComponent(names)}` : ''}`}
+            href={`/shows/${show_id}${isRepeatable ? `?seats=${encodeURIComponent(names)}` : ''}`}
           >
-            {status === 'expired' ? text.sameSeats : text.otherTickets}
+            {isRepeatable ? text.sameSeats : text.otherTickets}
           </a>
         </p>
       )}

@@ -32,9 +32,11 @@ export function SeatsDialog({ title, showId, onClose, children }: Props) {
   const [hasStyles, setHasStyles] = useState<boolean>();
   const { data, problem } = useLoad(async () => {
     const path = { id: showId };
+    // The browser may have kept the layout of a hall that the show has left.
+    const headers = { 'cache-control': 'max-age=0' };
     const [show, layout] = await Promise.all([
       read('/v1/shows/{id}', { path }),
-      read('/v1/shows/{id}/seats', { path, query: { format: 'layout' } }) as Promise<SeatLayout>,
+      read('/v1/shows/{id}/seats', { path, query: { format: 'layout' }, headers }) as Promise<SeatLayout>,
     ]);
     return { show, hall: createHall(layout.seats) };
   }, [showId]);
@@ -64,7 +66,10 @@ export function useLiveMap({ show, hall }: ShowAndHall, own: Seat[] = []) {
         setKnown(true);
       },
       change(changed) {
-        for (const { seat, status } of changed) map.setStatus(hall.byName.get(seat)!, status[0] as Status);
+        for (const { seat: name, status } of changed) {
+          const seat = hall.byName.get(name);
+          if (seat) map.setStatus(seat, status[0] as Status);
+        }
       },
       live: () => undefined,
     });

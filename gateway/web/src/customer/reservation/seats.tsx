@@ -1,5 +1,6 @@
 import type { Reservation } from '../../api/types.ts';
 import { orderedCategory } from '../../order/lines.ts';
+import { isAnonymous, seatLabel } from '../../order/places.ts';
 import { booking as text } from '../../text/booking.ts';
 import { ui } from '../../text/ui.ts';
 import { money } from '../../ui/money.ts';
@@ -11,10 +12,10 @@ export const Seats = ({ reservation: { seats, total, breakdown } }: { reservatio
     <tbody>
       {seats.map(({ seat, type, category, price }) => (
         <tr key={seat}>
-          <th scope="row">{seat}</th>
+          <th scope="row">{seatLabel(seat)}</th>
           <td>
             {orderedCategory(category, breakdown)}
-            {type !== 'standard' && `, ${ui.seatTypes[type]}`}
+            {type !== 'standard' && !isAnonymous(seat) && `, ${ui.seatTypes[type]}`}
           </td>
           <td>{money(price)}</td>
         </tr>

@@ -5,7 +5,9 @@ import { useEffect, useState } from 'preact/hooks';
 import { download } from '../../api/client.ts';
 import { now } from '../../api/clock.ts';
 import type { Reservation, Ticket } from '../../api/types.ts';
+import { isAnonymous, ticketTitle } from '../../order/places.ts';
 import { booking as text } from '../../text/booking.ts';
+import { places } from '../../text/places.ts';
 import { Button } from '../../ui/button.tsx';
 import { useSubmit } from '../../ui/hooks.ts';
 import { ProblemNote } from '../../ui/problem.tsx';
@@ -47,7 +49,7 @@ export function Tickets({ reservation, codes, isOffline, onChange }: Props) {
         <Button onClick={() => saveFile(calendarFile(reservation), `${reservation.reference}.ics`)}>
           {text.calendar}
         </Button>
-        {!isOver && !isOffline && valid.length === reservation.seats.length && (
+        {!isOver && !isOffline && !reservation.show.free_seating && valid.length === reservation.seats.length && (
           <Button busy={opening.busy} onClick={opening.run}>
             {text.changeSeats}
           </Button>
@@ -91,22 +93,30 @@ function TicketCard({
   code: string | undefined;
   reservation: Reservation;
 }) {
+  const hasSeat = !isAnonymous(ticket.seat);
+  const name = hasSeat ? ticket.seat : reservation.tickets.indexOf(ticket) + 1;
   const pdf = useSubmit(async () =>
-    saveFile(await download(`/v1/tickets/${ticket.id}.pdf`), `${reservation.reference}-${ticket.seat}.pdf`),
+    saveFile(await download(`/v1/tickets/${ticket.id}.pdf`), `${reservation.reference}-${name}.pdf`),
   );
   const isValid = ticket.status === 'valid';
   return (
     <li class={`ticket ${ticket.status}`}>
       {isValid
         && (code ? (
-          <img src={code} alt={text.code(ticket.seat)} width="272" height="272" />
+          <img src={code} alt={hasSeat ? text.code(ticket.seat) : places.code} width="272" height="272" />
         ) : (
           <div class="loading code" />
         ))}
       <div>
-        <p class="seat-name">
-          {text.seat} <strong>{ticket.seat}</strong>
-        </p>
+        {hasSeat ? (
+          <p class="seat-name">
+            {text.seat} <strong>{ticket.seat}</strong>
+          </p>
+        ) : (
+          <p>
+            <strong>{ticketTitle(ticket.seat, reservation)}</strong>
+          </p>
+        )}
         <p>{isValid ? text.reference(reservation.reference) : text.ticketStatus[ticket.status]}</p>
         {isValid && (
           <Button busy={pdf.busy} onClick={pdf.run}>

@@ -1,4 +1,5 @@
 import type { Reservation } from '../../api/types.ts';
+import { seatList } from '../../order/places.ts';
 import { booking as text } from '../../text/booking.ts';
 import { FilmPicture } from '../../ui/film-picture.tsx';
 import { money } from '../../ui/money.ts';
@@ -18,7 +19,7 @@ export const ReservationCard = ({
     <span>
       <strong>{show.title}</strong>
       <span class="soft">
-        {show.cinema_name} · {seats.map(({ seat }) => seat).join(', ')}
+        {show.cinema_name} · {seatList(seats)}
       </span>
     </span>
     <span class="end">

@@ -14,15 +14,15 @@ import { useSubmit } from '../../ui/hooks.ts';
 import { ProblemNote } from '../../ui/problem.tsx';
 import { toast } from '../../ui/toast.tsx';
 import { BestSeats } from './best-seats.tsx';
-import { ContactDialog } from './contact-dialog.tsx';
+import { ContactDialog } from './lazy.tsx';
 import { Map } from './map.tsx';
 import { Order } from './order.tsx';
-import { changeSeats, reserve } from './reserve.ts';
+import { reserve } from './reserve.ts';
 import { SeatList } from './seat-list.tsx';
 import { keepSelection, type Selection, startingSelection, usualCategory } from './selection.ts';
 import { type Lost, LostSeats } from './lost-seats.tsx';
 
-interface Props {
+export interface ChoiceProps {
   feed: Feed;
   show: Show;
   pricing: Pricing | undefined;
@@ -31,7 +31,7 @@ interface Props {
   closed: boolean;
 }
 
-export function Choice({ feed, show, pricing, hall, change, closed }: Props) {
+export function Choice({ feed, show, pricing, hall, change, closed }: ChoiceProps) {
   const [selection, setSelection] = useState<Selection>(() =>
     change
       ? { seats: change.seats.flatMap(({ seat, category }) => ({ seat: hall.byName.get(seat)!, category })) }
@@ -123,9 +123,7 @@ export function Choice({ feed, show, pricing, hall, change, closed }: Props) {
   const { busy, problem, run } = useSubmit(async () => {
     reserving.current = true;
     try {
-      const reservation = change
-        ? await changeSeats(change.id, show.id, current.current)
-        : await reserve(show.id, current.current);
+      const reservation = await reserve(show.id, current.current, change);
       location.href = `/reservations/${reservation.id}`;
       // The button stays busy until the next page is there.
       await new Promise(() => undefined);

@@ -3,35 +3,38 @@
 import { once } from '../../api/attempt.ts';
 import { call } from '../../api/client.ts';
 import { store } from '../../api/storage.ts';
-import type { Reservation } from '../../api/types.ts';
-import { keepSelection, type Selection } from './selection.ts';
+import type { Reservation, WantedSeat } from '../../api/types.ts';
+import { type Best, keepSelection, type Selection } from './selection.ts';
 
 /** The suggested seats. The reservation's page explains the difference if the show assigned others. */
 export interface Suggested {
   seats: string[];
 }
 
-export async function reserve(showId: string, { seats, best }: Selection): Promise<Reservation> {
-  // All visitors see the same suggestion. With `best` the show assigns free seats itself, so concurrent buyers do not
-  // conflict.
-  const wanted = best ? { best } : { seats: seats.map(({ seat, category }) => ({ seat: seat.name, category })) };
+export async function hold(showId: string, wanted: { seats: WantedSeat[] } | { best: Best }): Promise<Reservation> {
   // Staff who buy here are customers too.
   const body = { ...wanted, guest: false };
   const reservation = await once(`reserve.${showId}`, body, key =>
     call('post', '/v1/shows/{id}/reservations', { path: { id: showId }, body, key }),
   );
-  if (best)
-    store('sessionStorage', `suggested.${reservation.id}`, {
-      seats: seats.map(({ seat }) => seat.name),
-    } satisfies Suggested);
   store('sessionStorage', `held.${showId}`, reservation.id);
-  keepSelection(showId, { seats: [] });
   return reservation;
 }
 
-export async function changeSeats(reservationId: string, showId: string, { seats }: Selection): Promise<Reservation> {
-  const body = { seats: seats.map(({ seat, category }) => ({ seat: seat.name, category })) };
-  const reservation = await call('patch', '/v1/reservations/{id}', { path: { id: reservationId }, body });
+export const changeTo = (id: string, seats: WantedSeat[]): Promise<Reservation> =>
+  call('patch', '/v1/reservations/{id}', { path: { id }, body: { seats } });
+
+/** `change` is the reservation that gets the seats instead of a new one. */
+export async function reserve(showId: string, selection: Selection, change?: Reservation): Promise<Reservation> {
+  const { best } = selection;
+  const seats = selection.seats.map(({ seat, category }) => ({ seat: seat.name, category }));
+  // All visitors see the same suggestion. With `best` the show assigns free seats itself, so concurrent buyers do not
+  // conflict.
+  const reservation = await (change ? changeTo(change.id, seats) : hold(showId, best ? { best } : { seats }));
+  if (best)
+    store('sessionStorage', `suggested.${reservation.id}`, {
+      seats: seats.map(({ seat }) => seat),
+    } satisfies Suggested);
   keepSelection(showId, { seats: [] });
   return reservation;
 }

@@ -2,6 +2,8 @@ import { call } from '../../api/client.ts';
 import { visitor } from '../../api/session.ts';
 import { stored } from '../../api/storage.ts';
 import type { Reservation } from '../../api/types.ts';
+import { seatList } from '../../order/places.ts';
+import { freeSeating } from '../../text/free-seating.ts';
 import { show as text } from '../../text/show.ts';
 import { useLoad } from '../../ui/hooks.ts';
 
@@ -16,7 +18,9 @@ export function StillHeld({ showId }: { showId: string }) {
   const { data } = useLoad(() => unpaid(showId));
   return data ? (
     <p class="notice" role="status">
-      {text.youHold(data.seats.map(({ seat }) => seat))}{' '}
+      {data.show.free_seating
+        ? freeSeating.youHold(seatList(data.seats))
+        : text.youHold(data.seats.map(({ seat }) => seat))}{' '}
       <a class="button" href={`/reservations/${data.id}`}>
         {text.reserve}
       </a>

@@ -1,6 +1,7 @@
 // Puts a line of the audit log into words. Pure. Lines of any release and of unknown actions get a sentence.
 
 import type { components } from '../../api/schema.d.ts';
+import { isAnonymous, seatList } from '../../order/places.ts';
 import { audit as text } from '../../text/audit.ts';
 import { roleName } from '../../text/roles.ts';
 import { money } from '../../ui/money.ts';
@@ -36,6 +37,7 @@ function moneyIn(line: Line, value: unknown): string | undefined {
 }
 
 function listed(items: unknown[]): string {
+  if (items.map(String).every(isAnonymous)) return seatList(items.map(String));
   const shown = items.slice(0, MAX_SEATS).map(String).join(', ');
   return items.length > MAX_SEATS ? text.andMore(shown, items.length - MAX_SEATS) : shown;
 }

@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks';
 
 import type { Reservation } from '../../api/types.ts';
+import { ticketTitle } from '../../order/places.ts';
 import { booking } from '../../text/booking.ts';
 import { bookings as text } from '../../text/bookings.ts';
 import { CancelDialog } from './cancel-dialog.tsx';
@@ -12,7 +13,8 @@ interface Props {
 }
 
 /** Cancels some or all seats, which are free again, and shows first what goes back. */
-export function CancelSeats({ reservation: { id, tickets }, onDone, onClose }: Props) {
+export function CancelSeats({ reservation, onDone, onClose }: Props) {
+  const { id, tickets } = reservation;
   const open = tickets.filter(({ status }) => status === 'valid' || status === 'admitted').map(({ seat }) => seat);
   const [seats, setSeats] = useState(open);
   return (
@@ -25,7 +27,7 @@ export function CancelSeats({ reservation: { id, tickets }, onDone, onClose }: P
             checked={seats.includes(seat)}
             onChange={() => setSeats(seats.includes(seat) ? seats.filter(other => other !== seat) : [...seats, seat])}
           />{' '}
-          {booking.seat} {seat}
+          {ticketTitle(seat, reservation)}
         </label>
       ))}
     </CancelDialog>

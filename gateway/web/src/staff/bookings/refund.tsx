@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { once } from '../../api/attempt.ts';
 import { call } from '../../api/client.ts';
 import type { Money, Payment } from '../../api/types.ts';
+import { seatTitle } from '../../order/places.ts';
 import { booking } from '../../text/booking.ts';
 import { bookings as text } from '../../text/bookings.ts';
 import { Button } from '../../ui/button.tsx';
@@ -60,8 +61,8 @@ export function Refund({ payment: { id, reservation_id, amount, refunded }, onDo
             <legend>{text.refundFor}</legend>
             {standing('ticket').map(({ seat, paid, returned }) => (
               <label key={seat} class="check">
-                <input type="checkbox" checked={seats.includes(seat!)} onChange={() => toggle(seat!)} /> {booking.seat}{' '}
-                {seat}, {money(paid)}
+                <input type="checkbox" checked={seats.includes(seat!)} onChange={() => toggle(seat!)} />{' '}
+                {seatTitle(seat!)}, {money(paid)}
                 {returned.amount > 0 && ` (${text.returned(money(returned))})`}
               </label>
             ))}

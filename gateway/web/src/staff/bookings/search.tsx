@@ -1,4 +1,5 @@
 import { call } from '../../api/client.ts';
+import { seatList } from '../../order/places.ts';
 import { bookings as text } from '../../text/bookings.ts';
 import { useLoad } from '../../ui/hooks.ts';
 import { ProblemPage } from '../../ui/problem.tsx';
@@ -38,7 +39,7 @@ export function SearchResults({ q }: { q: string }) {
               <span>{personOf(reservation).join(', ')}</span>
               <span class="soft">
                 {show.title}, {dateAndTime(show.starts_at_local, total.currency)}, {show.cinema_name},{' '}
-                {seats.map(({ seat }) => seat).join(' ')}
+                {seatList(seats, ' ')}
               </span>
             </li>
           );

@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 
 import { call, read } from '../../api/client.ts';
 import type { Reservation } from '../../api/types.ts';
+import { seatList } from '../../order/places.ts';
 import { bookings as text } from '../../text/bookings.ts';
 import { currencyOf } from '../../ui/country.ts';
 import { useLoad } from '../../ui/hooks.ts';
@@ -52,7 +53,7 @@ export function ShowBookings({ showId }: { showId: string }) {
           .map(({ id, reference, status, seats, total, person }) => (
             <li key={id}>
               <a href={`?reference=${reference}`}>{reference}</a>
-              <span>{seats.map(({ seat }) => seat).join(', ')}</span>
+              <span>{seatList(seats)}</span>
               <span class="soft">{person.join(', ')}</span>
               <span class={`state ${status}`}>{text.states[status]}</span>
               <span class="number">{money(total)}</span>

@@ -4,8 +4,10 @@ import { useState } from 'preact/hooks';
 
 import { once } from '../../api/attempt.ts';
 import { call } from '../../api/client.ts';
+import { isAnonymous, seatList } from '../../order/places.ts';
 import type { Seat } from '../../seat-map/seats.ts';
 import { counter as text } from '../../text/counter.ts';
+import { freeSeating } from '../../text/free-seating.ts';
 import { Button } from '../../ui/button.tsx';
 import { Field } from '../../ui/field.tsx';
 import { useSubmit } from '../../ui/hooks.ts';
@@ -56,7 +58,7 @@ export function Unblock({ showId, seats, onDone }: Props) {
   });
   return (
     <div class="notice" role="status">
-      {text.isBlocked(seats.map(({ name }) => name).join(', '))}{' '}
+      {(isAnonymous(seats[0]!.name) ? freeSeating.areBlocked : text.isBlocked)(seatList(seats.map(({ name }) => name)))}{' '}
       <Button busy={busy} onClick={run}>
         {text.unblock}
       </Button>

@@ -1,6 +1,7 @@
 import { useRef } from 'preact/hooks';
 
 import type { Reservation } from '../../api/types.ts';
+import { seatList } from '../../order/places.ts';
 import { ReceiptsLink } from '../../order/receipts-link.tsx';
 import { booking } from '../../text/booking.ts';
 import { counter as text } from '../../text/counter.ts';
@@ -23,8 +24,7 @@ export function Done({ reservation, change, onNext }: Props) {
     <section class="till panel" role="status">
       <h2>{text.sold}</h2>
       <p>
-        {seats.map(({ seat }) => seat).join(', ')} ·{' '}
-        <a href={`/staff/bookings?reference=${reference}`}>{booking.reference(reference)}</a>
+        {seatList(seats)} · <a href={`/staff/bookings?reference=${reference}`}>{booking.reference(reference)}</a>
       </p>
       {change > 0 && (
         <p class="due">

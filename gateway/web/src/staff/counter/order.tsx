@@ -1,7 +1,9 @@
 import type { Show } from '../../api/types.ts';
 import { categoriesOf, type Chosen, priceOf } from '../../customer/show/selection.ts';
+import { seatLabel } from '../../order/places.ts';
 import type { Pricing } from '../../order/pricing.ts';
 import { counter as text } from '../../text/counter.ts';
+import { freeSeating } from '../../text/free-seating.ts';
 import { show as showText } from '../../text/show.ts';
 import { ui } from '../../text/ui.ts';
 import { Button } from '../../ui/button.tsx';
@@ -24,20 +26,21 @@ interface Props {
 
 /** The chosen seats, and the way to the payment. */
 export function Order({ show, pricing, seats, email, onEmail, busy, onChoose, onContinue, onClear }: Props) {
-  if (!seats.length) return <p class="soft">{text.nothingChosen}</p>;
+  if (!seats.length) return <p class="soft">{(show.free_seating ? freeSeating : text).nothingChosen}</p>;
   return (
     <section class="order" aria-label={text.order}>
       <ul>
         {seats.map(({ seat, category }) => {
-          const price = priceOf(show, seat, category);
+          const [name, price] = [seatLabel(seat.name), priceOf(show, seat, category)];
           return (
             <li key={seat.name}>
               <span class="seat-name">
-                <strong>{seat.name}</strong> {seat.type !== 'standard' && <small>{ui.seatTypes[seat.type]}</small>}
+                {show.free_seating ? name : <strong>{name}</strong>}{' '}
+                {seat.type !== 'standard' && !show.free_seating && <small>{ui.seatTypes[seat.type]}</small>}
               </span>
               <select
                 value={category}
-                aria-label={showText.categoryOf(seat.name)}
+                aria-label={showText.categoryOf(name)}
                 onChange={event => {
                   const category = event.currentTarget.value;
                   onChoose(seats.map(other => (other.seat === seat ? { seat, category } : other)));
@@ -53,7 +56,7 @@ export function Order({ show, pricing, seats, email, onEmail, busy, onChoose, on
               <button
                 type="button"
                 class="close"
-                aria-label={showText.remove(seat.name)}
+                aria-label={showText.remove(name)}
                 onClick={() => onChoose(seats.filter(other => other.seat !== seat))}
               >
                 ×

@@ -11,9 +11,10 @@ import { Map } from '../../customer/show/map.tsx';
 import { type Chosen, usualCategory } from '../../customer/show/selection.ts';
 import { Breakdown } from '../../order/breakdown.tsx';
 import { Menu } from '../../order/food.tsx';
+import { seatList } from '../../order/places.ts';
 import { pricingOf } from '../../order/pricing.ts';
 import type { Feed } from '../../seat-map/feed.ts';
-import type { SeatMap } from '../../seat-map/index.ts';
+import { type Statuses, usePlaces } from '../../seat-map/places.ts';
 import type { Hall, Seat, Status } from '../../seat-map/seats.ts';
 import { counter as text } from '../../text/counter.ts';
 import { show as showText } from '../../text/show.ts';
@@ -24,6 +25,7 @@ import { Done } from './done.tsx';
 import { hold } from './hold.ts';
 import { Order } from './order.tsx';
 import { Payment } from './payment.tsx';
+import { PlacesLeft } from './places-left.tsx';
 import { TicketCounts } from './ticket-counts.tsx';
 
 interface Props {
@@ -33,6 +35,8 @@ interface Props {
   /** An unpaid reservation to go on with. */
   earlier: Reservation | undefined;
   isClosed: boolean;
+  /** The reservation of the sale has changed. */
+  onHeld: (id: string | undefined) => void;
 }
 
 type Step =
@@ -40,7 +44,7 @@ type Step =
   | { name: 'payment' }
   | { name: 'done'; reservation: Reservation; /** In the smallest unit. */ change: number };
 
-export function Sale({ feed, show: listed, hall, earlier, isClosed }: Props) {
+export function Sale({ feed, show: listed, hall, earlier, isClosed, onHeld }: Props) {
   const pricing = useMemo(() => pricingOf(listed, 'counter'), [listed]);
   const show = useMemo(() => ({ ...listed, prices: pricing.prices }), [listed]);
   const [step, setStep] = useState<Step>({ name: 'seats' });
@@ -53,9 +57,12 @@ export function Sale({ feed, show: listed, hall, earlier, isClosed }: Props) {
   const [isLive, setLive] = useState(true);
   const [isKnown, setKnown] = useState(false);
   const [announcement, announce] = useState('');
-  const map = useRef<SeatMap | undefined>(undefined);
+  const map = useRef<Statuses | undefined>(undefined);
+  const places = usePlaces(hall);
+  if (show.free_seating) map.current = places;
   /** The reservation that holds the seats while they are being paid or changed. */
   const held = useRef(earlier);
+  useEffect(() => onHeld(held.current?.id), [held.current?.id]);
   const holding = useRef(false);
   const current = useRef(seats);
   current.current = seats;
@@ -67,7 +74,8 @@ export function Sale({ feed, show: listed, hall, earlier, isClosed }: Props) {
     current.current = next;
     setSeats(next);
     setLost([]);
-    announce(showText.chosen(next.map(({ seat }) => seat.name)));
+    const names = next.map(({ seat }) => seat.name);
+    announce(show.free_seating ? seatList(names) : showText.chosen(names));
   }, []);
 
   const pick = (seat: Seat) => {
@@ -85,7 +93,8 @@ export function Sale({ feed, show: listed, hall, earlier, isClosed }: Props) {
     // Seats that are being held change their status before the response arrives.
     const dropLost = () => {
       const taken = current.current.map(({ seat }) => seat).filter(seat => !isFree(seat));
-      if (holding.current || !taken.length) return;
+      // With free seating, any other place will do.
+      if (holding.current || !taken.length || show.free_seating) return;
       choose(current.current.filter(({ seat }) => !taken.includes(seat)));
       setLost(taken);
     };
@@ -122,7 +131,8 @@ export function Sale({ feed, show: listed, hall, earlier, isClosed }: Props) {
     setEmail('');
     setStep({ name: 'seats' });
     // A customer's own reservation is not released by closing it here.
-    if (id && id !== earlier?.id) await call('post', '/v1/reservations/{id}/cancel', { path: { id }, body: {} });
+    if (id && id !== new URLSearchParams(location.search).get('reservation'))
+      await call('post', '/v1/reservations/{id}/cancel', { path: { id }, body: {} });
   });
 
   return (
@@ -135,19 +145,35 @@ export function Sale({ feed, show: listed, hall, earlier, isClosed }: Props) {
       }}
     >
       <div class="ways">
-        {step.name === 'seats' && !isClosed && <TicketCounts show={show} hall={hall} seats={seats} onChoose={choose} />}
+        {step.name === 'seats' && !isClosed && (
+          <TicketCounts
+            show={show}
+            hall={hall}
+            seats={seats}
+            onChoose={choose}
+            open={
+              show.free_seating
+                ? type => hall.seats.filter(seat => seat.type === type && isFree(seat)).reverse()
+                : undefined
+            }
+          />
+        )}
       </div>
-      <Map
-        show={show}
-        hall={hall}
-        known={isKnown}
-        chosen={seats.map(({ seat }) => seat)}
-        onPick={pick}
-        onReady={ready => {
-          map.current = ready;
-        }}
-        withReasons
-      />
+      {show.free_seating ? (
+        <PlacesLeft showId={show.id} hall={hall} places={places} />
+      ) : (
+        <Map
+          show={show}
+          hall={hall}
+          known={isKnown}
+          chosen={seats.map(({ seat }) => seat)}
+          onPick={pick}
+          onReady={ready => {
+            map.current = ready;
+          }}
+          withReasons
+        />
+      )}
       <aside>
         {!isLive && <p class="notice late">{showText.notLive}</p>}
         <LostSeats lost={lost.map(seat => ({ seat, instead: undefined }))} onTake={pick} onClose={() => setLost([])} />

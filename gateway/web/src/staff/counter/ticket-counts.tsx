@@ -1,10 +1,12 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 
 import { read } from '../../api/client.ts';
+import { Problem } from '../../api/problem.ts';
 import type { SeatType, Show } from '../../api/types.ts';
 import { categoriesOf, type Chosen } from '../../customer/show/selection.ts';
-import type { Hall } from '../../seat-map/seats.ts';
+import type { Hall, Seat } from '../../seat-map/seats.ts';
 import { counter as text } from '../../text/counter.ts';
+import { freeSeating } from '../../text/free-seating.ts';
 import { ui } from '../../text/ui.ts';
 import { Button } from '../../ui/button.tsx';
 import { categoryName } from '../../ui/category.ts';
@@ -17,18 +19,23 @@ interface Props {
   hall: Hall;
   seats: Chosen[];
   onChoose: (seats: Chosen[]) => void;
+  /** With free seating: the places of a type that this sale can have. */
+  open?: ((type: SeatType) => Seat[]) | undefined;
 }
 
 /** Numbers of tickets by category. Enter finds the best seats for them, or gives the categories to the chosen seats. */
-export function TicketCounts({ show, hall, seats, onChoose }: Props) {
+export function TicketCounts({ show, hall, seats, onChoose, open }: Props) {
   const categories = categoriesOf(show);
   const types = [...new Set(hall.seats.map(seat => seat.type))];
   const [type, setType] = useState<SeatType>(types.includes('standard') ? 'standard' : types[0]!);
   const [counts, setCounts] = useState<Record<string, number>>({});
   const first = useRef<HTMLInputElement>(null);
   useEffect(() => {
-    setCounts(Object.fromEntries(categories.map(name => [name, seats.filter(seat => seat.category === name).length])));
-  }, [seats]);
+    const counted = open ? seats.filter(({ seat }) => seat.type === type) : seats;
+    setCounts(
+      Object.fromEntries(categories.map(name => [name, counted.filter(seat => seat.category === name).length])),
+    );
+  }, [seats, open && type]);
   useEffect(() => first.current?.focus(), []);
   const goesOn = useRef(false);
   useEffect(() => {
@@ -38,6 +45,14 @@ export function TicketCounts({ show, hall, seats, onChoose }: Props) {
 
   const { busy, problem, run } = useSubmit(async () => {
     const wanted = categories.flatMap(name => Array<string>(counts[name] ?? 0).fill(name));
+    if (open) {
+      const places = open(type);
+      if (wanted.length > places.length) throw new Problem(409, { code: 'seats-unavailable' });
+      goesOn.current = true;
+      // Places and wheelchair places are entered one after the other.
+      const others = seats.filter(({ seat }) => seat.type !== type);
+      return onChoose([...others, ...wanted.map((category, i) => ({ seat: places[i]!, category }))]);
+    }
     if (!wanted.length) return;
     const places =
       wanted.length === seats.length && seats.every(({ seat }) => seat.type === type)
@@ -86,10 +101,16 @@ export function TicketCounts({ show, hall, seats, onChoose }: Props) {
           ))}
         </select>
         <Button type="submit" busy={busy}>
-          {text.best}
+          {open ? freeSeating.take : text.best}
         </Button>
       </div>
-      <Note problem={problem} />
+      {open && problem ? (
+        <p class="notice bad" role="alert">
+          {freeSeating.tooFew}
+        </p>
+      ) : (
+        <Note problem={problem} />
+      )}
     </form>
   );
 }

@@ -5,6 +5,7 @@ import { render } from 'preact';
 import type { Reservation } from '../../api/types.ts';
 import { type Codes, loadCodes } from '../../customer/reservation/saved.ts';
 import { orderedCategory } from '../../order/lines.ts';
+import { isAnonymous, seatLabel } from '../../order/places.ts';
 import { booking } from '../../text/booking.ts';
 import { staff as text } from '../../text/staff.ts';
 import { Button } from '../../ui/button.tsx';
@@ -69,7 +70,13 @@ function Paper({
                 {show.cinema_name}, {show.hall_name}
               </p>
               <p class="seat">
-                {booking.seat} <strong>{name}</strong>
+                {isAnonymous(name) ? (
+                  seatLabel(name)
+                ) : (
+                  <>
+                    {booking.seat} <strong>{name}</strong>
+                  </>
+                )}
               </p>
               <img src={codes[id]} alt="" />
               <p>

@@ -1,10 +1,11 @@
-// The reports for accountants with their files, and the cinema's setting for cash.
+// The reports for accountants with their files.
 
 import { useState } from 'preact/hooks';
 
 import { call, download } from '../../api/client.ts';
 import type { Cinema, Money, Shift } from '../../api/types.ts';
 import { saveFile } from '../../customer/reservation/save-file.ts';
+import { seatList } from '../../order/places.ts';
 import { books as text } from '../../text/books.ts';
 import { locale } from '../../text/language.ts';
 import { Button } from '../../ui/button.tsx';
@@ -50,7 +51,6 @@ export function Books({ cinema, from, to }: { cinema: Cinema; from: string; to: 
       )}
       {name && name !== 'owed' && <p class="hint">{text.scope}</p>}
       {selection && <Report key={reportAddress(selection, 'json')} selection={selection} />}
-      {name === 'shifts' && <CashSetting cinema={cinema.id} />}
     </section>
   );
 }
@@ -60,6 +60,7 @@ function cell(column: Column, value: Row[Column]): string {
   if (typeof value === 'object') return money(value);
   if (typeof value === 'number') return value.toLocaleString(locale);
   const raw = String(value);
+  if (column === 'seats') return seatList(raw.split(', '));
   if (column.endsWith('_local')) return dateAndTime(raw);
   if (column.endsWith('_date')) return shortDate(`${raw}T12:00:00Z`);
   return ['kind', 'method', 'channel', 'matched'].includes(column)
@@ -143,38 +144,5 @@ function Download({ selection, format }: { selection: Selection; format: 'csv' |
       </Button>
       <Note problem={problem} />
     </>
-  );
-}
-
-function CashSetting({ cinema }: { cinema: string }) {
-  const path = { id: cinema };
-  const { data: till, update } = useLoad(() => call('get', '/v1/cinemas/{id}/till', { path }));
-  const [chosen, setChosen] = useState<keyof typeof text.cashModes>();
-  const { busy, problem, run } = useSubmit(async () => {
-    const changed = await call('put', '/v1/cinemas/{id}/till', { path, body: { cash: chosen! } });
-    update(() => changed);
-  });
-  if (!till) return null;
-  return (
-    <form class="actions" onSubmit={run}>
-      <label for="cash-mode">{text.cashMode}</label>
-      <select
-        id="cash-mode"
-        value={chosen ?? till.cash}
-        onChange={event => setChosen(event.currentTarget.value as typeof chosen)}
-      >
-        {Object.entries(text.cashModes).map(([value, label]) => (
-          <option key={value} value={value}>
-            {label}
-          </option>
-        ))}
-      </select>
-      {chosen && chosen !== till.cash && (
-        <Button type="submit" primary busy={busy}>
-          {text.save}
-        </Button>
-      )}
-      <Note problem={problem} />
-    </form>
   );
 }

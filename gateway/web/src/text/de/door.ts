@@ -16,7 +16,6 @@ export const door: typeof en = {
     'Dieser Browser kann QR-Codes ohne Verbindung nicht prüfen. Bitte aktualisieren Sie ihn (Chrome 137 oder neuer), oder bleiben Sie online. Der Code einer Buchung geht auch ohne Verbindung.',
   ready: 'Halten Sie den QR-Code eines Tickets vor die Kamera.',
   admitted: 'Willkommen',
-  seat: seat => `Platz ${seat}`,
   checkProof: proof => `Prüfen: ${proof}`,
   admittedAt: at => `Eingelassen: ${at}`,
   alone: 'Auf diesem Gerät geprüft, ohne den Server.',

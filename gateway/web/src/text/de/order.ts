@@ -12,7 +12,8 @@ export const order: typeof en = {
   tiers: tiers => `Wenn Sie stornieren: ${tiers}. Später ist das nicht mehr möglich.`,
   tier: (time, share, fee) =>
     `${share} zurück${fee && `, abzüglich ${fee} je Ticket,`} bis ${time ? `${time} vor` : 'zum'} Beginn`,
-  inFull: until => `Die Zeit der Vorstellung hat sich geändert. Wenn Sie bis ${until} stornieren, erstatten wir alles.`,
+  inFull: until =>
+    `Das Kino hat Zeit, Saal oder Plätze der Vorstellung geändert. Wenn Sie bis ${until} stornieren, erstatten wir alles.`,
   noTiers: 'Tickets können nicht storniert oder umgetauscht werden.',
   food: 'Speisen und Getränke',
   more: label => `${label} hinzufügen`,

@@ -40,7 +40,7 @@ export const show: typeof en = {
   continue: 'Plätze reservieren',
   haveAccount: 'Sie haben ein Konto?',
   canceled: 'Diese Vorstellung fällt aus.',
-  started: 'Diese Vorstellung hat begonnen. Hier gibt es keine Karten mehr.',
+  started: 'Für diese Vorstellung gibt es hier keine Karten mehr.',
   onSaleFrom: at => `Der Verkauf beginnt am ${instant(at)}.`,
   notFree: seat => `Platz ${seat} ist vergeben.`,
   limit: most => `Sie können höchstens ${plural(most, { one: '# Platz', other: '# Plätze' })} buchen.`,

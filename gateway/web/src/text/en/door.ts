@@ -16,7 +16,6 @@ export const door = {
     'This browser cannot check QR codes without a connection. Please update it (Chrome 137 or newer), or stay online. Booking codes work without a connection.',
   ready: 'Hold a ticket’s QR code in front of the camera.',
   admitted: 'Welcome',
-  seat: (seat: string) => `Seat ${seat}`,
   checkProof: (proof: string) => `Check: ${proof}`,
   admittedAt: (at: string) => `Admitted: ${at}`,
   alone: 'Checked on this device, without the server.',

@@ -13,7 +13,8 @@ export const order = {
   /** `time` is empty for the start itself, and `fee` if there is none. */
   tier: (time: string, share: string, fee: string) =>
     `${share} back${fee && `, less ${fee} per ticket,`} until ${time && `${time} before `}the start`,
-  inFull: (until: string) => `The time of the show has changed. If you cancel by ${until}, you get a full refund.`,
+  inFull: (until: string) =>
+    `The cinema has changed the time, the hall or the seats of the show. If you cancel by ${until}, you get a full refund.`,
   noTiers: 'Tickets cannot be canceled or exchanged.',
   food: 'Food and drink',
   more: (label: string) => `Add ${label}`,

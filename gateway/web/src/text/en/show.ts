@@ -34,7 +34,7 @@ export const show = {
   continue: 'Hold my seats',
   haveAccount: 'You have an account?',
   canceled: 'This show has been canceled.',
-  started: 'This show has begun. Tickets are no longer sold here.',
+  started: 'Tickets for this show are no longer sold here.',
   onSaleFrom: (at: string) => `Tickets are on sale from ${instant(at)}.`,
   notFree: (seat: string) => `Seat ${seat} is taken.`,
   limit: (most: number) => `You can book ${plural(most, { one: '# seat', other: '# seats' })} at most.`,
