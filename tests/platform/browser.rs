@@ -12,13 +12,22 @@ use crate::world::{World, step};
 const LIMIT: Duration = Duration::from_secs(1200);
 
 pub async fn walk(world: Arc<World>) {
+    run(&world, "--browser").await;
+}
+
+/// For a platform without the demo.
+pub async fn first_day(world: Arc<World>) {
+    run(&world, "tests/browser/empty/first-day.test.ts").await;
+}
+
+async fn run(world: &World, selection: &str) {
     if std::env::var_os("CHROMIUM").is_none() {
         step("SKIPPED: CHROMIUM is not set");
         return;
     }
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let tests = tokio::process::Command::new(root.join("scripts/test-pages"))
-        .arg("--browser")
+        .arg(selection)
         .env("MARQUEE_RUN", world.data.join("run.json"))
         .env("MARQUEE_WEB_URL", &world.run().gateways["eu"])
         .stdin(Stdio::null())

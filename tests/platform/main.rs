@@ -25,6 +25,7 @@ mod clients;
 mod contention;
 mod contract;
 mod counter_away;
+mod demo;
 mod erasure;
 mod examples;
 mod exchange;
@@ -105,6 +106,7 @@ const JOURNEYS: &[(&str, Journey)] = journeys! {
 /// These need the whole demo.
 const DEMO_JOURNEYS: &[(&str, Journey)] = journeys! {
     "catalogue" => catalogue::walk,
+    "demo" => demo::walk,
     "purchase" => purchase::walk,
     "readme" => readme::walk,
 };
@@ -139,9 +141,10 @@ fn options(regions: &[&str], data: &Path, demo: bool, hold_secs: Option<u64>) ->
     }
 }
 
-/// With the demo's accounts and cinemas, the films that it shows, and its shows of this many days.
+/// With the demo's accounts and cinemas, the films that it shows, and its shows of this many days. It has one company and no
+/// sales, also in the long form.
 fn small_demo(regions: &[&str], data: &Path, days: u32) -> Options {
-    let whole = options(regions, data, true, None);
+    let whole = Options { demo_business: false, ..options(regions, data, true, None) };
     if is_long() { whole } else { Options { demo_days: days, demo_catalogue: false, ..whole } }
 }
 
@@ -320,6 +323,16 @@ async fn three_regions_in_a_browser() {
         let folder = DataFolder::new("browser");
         let options = small_demo(&upgrade::REGIONS, &folder.path, 1);
         run(options, journeys! { "browser" => browser::walk }).await;
+    }
+}
+
+/// It begins without a cinema, so it needs a new platform even with `E2E_KEEP`.
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+async fn one_region_on_its_first_day() {
+    if is_selected("first-day") {
+        let folder = tempfile::Builder::new().prefix("marquee-test-").tempdir().unwrap();
+        let options = options(&["eu"], folder.path(), false, None);
+        run(options, journeys! { "first-day" => browser::first_day }).await;
     }
 }
 

@@ -10,6 +10,7 @@ export type FilmDetails = Schemas['MovieDetails'];
 export type HallConflict = Schemas['HallConflict'];
 export type Cinema = Schemas['Page_ListedCinema']['items'][number];
 export type CinemaDetails = Schemas['CinemaDetails'];
+export type Hall = Schemas['Hall'];
 export type Show = Schemas['ShowView'];
 export type ShowBrief = Schemas['ShowBrief'];
 export type Price = Schemas['PriceView'];

@@ -2,7 +2,7 @@
 // no decimals for HUF, IDR, COP and others, which would show prices a hundredfold.
 
 import type { Money } from '../api/types.ts';
-import { localeOf } from './country.ts';
+import { countries, localeOf } from './country.ts';
 
 const DECIMALS: Record<string, number> = Object.fromEntries([
   ...'BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF'.split(' ').map(code => [code, 0]),
@@ -16,7 +16,8 @@ export const decimalsOf = (currency: string): number => DECIMALS[currency] ?? 2;
 const formats = new Map<string, Intl.NumberFormat>();
 
 function formatOf(currency: string): Intl.NumberFormat {
-  let format = formats.get(currency);
+  const key = `${currency}${countries[currency]}`;
+  let format = formats.get(key);
   if (!format) {
     const locale = localeOf(currency);
     const style = { style: 'currency', currency, numberingSystem: 'latn' } as const;
@@ -29,7 +30,7 @@ function formatOf(currency: string): Intl.NumberFormat {
       // Where `Intl` expects no decimals, zeros are omitted.
       trailingZeroDisplay: usual < decimals ? 'stripIfInteger' : 'auto',
     });
-    formats.set(currency, format);
+    formats.set(key, format);
   }
   return format;
 }

@@ -1,13 +1,14 @@
 // Formats times in the cinema's time zone and as usual in its country, with words in the visitor's language.
-// The cinema's currency identifies the country (country.ts).
+// Each `currency` may also be a country; a currency stands for that of its cinema (country.ts).
 
 import { language } from '../text/language.ts';
-import { localeOf } from './country.ts';
+import { countries, localeOf } from './country.ts';
 
 let pageCurrency: string | undefined;
 /** Sets the default on a page about one cinema. Lists of several cinemas pass the currency with each time. */
-export function setPageCurrency(currency: string | undefined): void {
+export function setPageCurrency(currency: string | undefined, country?: string | null): void {
   pageCurrency = currency;
+  countries[currency!] = country ?? undefined;
 }
 
 /** Browsers have no data for most pairs such as `en-BR`, so the clock and the order are taken from the country's locale. */
@@ -21,7 +22,7 @@ function createFormat(options: Intl.DateTimeFormatOptions, currency: string | un
 const formats: Record<string, Intl.DateTimeFormat> = {};
 /** `options` without a time zone format the value as UTC. */
 export const format = (value: Date, options: Intl.DateTimeFormatOptions, currency = pageCurrency): string =>
-  (formats[currency + JSON.stringify(options)] ??= createFormat(options, currency))
+  (formats[`${currency}${countries[currency!]}` + JSON.stringify(options)] ??= createFormat(options, currency))
     .format(value)
     // Prevents a line break in "8:00 PM".
     .replace(/\s(?=[ap]m)/i, '\u00a0');

@@ -11,13 +11,12 @@ test('a shift pays out the cash of a canceled show, and its difference is in the
   const show = await newShow({ cinema });
   const { reference } = await sell(show, 1);
   await post(`/v1/shows/${show}/cancel`, { reason: 'The projector is broken.' });
-  const page = await visitAs('manager', '/staff/reports');
+  const page = await visitAs('manager', '/staff/settings');
   await workAt(page, cinema);
   const report = page.getByLabel('Report', { exact: true });
-  await report.selectOption('shifts');
   await page.getByLabel('Cash at the counter').selectOption('shifts');
-  await page.getByRole('button', { name: 'Save' }).click();
-  await page.getByRole('button', { name: 'Save' }).waitFor({ state: 'detached' });
+  await page.getByRole('button', { name: 'Save the till' }).click();
+  await page.getByText('Saved.', { exact: true }).waitFor();
 
   await until(async () =>
     (await list<{ reference?: string }>('/v1/owed-money')).some(owed => owed.reference === reference),

@@ -1,9 +1,11 @@
 import { read } from '../../api/client.ts';
 import { browse } from '../../text/browse.ts';
+import { hallAttributes } from '../../ui/hall-attributes.ts';
 import { useLoad } from '../../ui/hooks.ts';
 import { idInAddress, mount, setTitle } from '../../ui/mount.tsx';
 import { Poster } from '../../ui/poster/index.tsx';
 import { ProblemPage } from '../../ui/problem.tsx';
+import { setPageCurrency } from '../../ui/time.ts';
 import { filmFacts } from '../browse/film-facts.tsx';
 import { Programme } from '../browse/programme.tsx';
 import { useShop } from '../shop/use-shop.ts';
@@ -25,6 +27,8 @@ function CinemaPage() {
   if (problem && !data) return <ProblemPage problem={problem} retry={reload} />;
   if (!data) return <div class="loading" />;
   const { cinema, shows, films } = data;
+  setPageCurrency(cinema.currency, cinema.country);
+  const halls = cinema.halls.filter(hall => !hall.retired);
   const place = `https://www.openstreetmap.org/?mlat=${cinema.latitude}&mlon=${cinema.longitude}#map=17/${cinema.latitude}/${cinema.longitude}`;
   return (
     <article class="cinema">
@@ -37,10 +41,19 @@ function CinemaPage() {
         </p>
         <p class="soft">
           {browse.halls(
-            cinema.halls.length,
-            cinema.halls.reduce((sum, hall) => sum + hall.capacity, 0),
+            halls.length,
+            halls.reduce((sum, hall) => sum + hall.capacity, 0),
           )}
         </p>
+        <ul class="soft">
+          {halls
+            .filter(hall => hall.attributes.length)
+            .map(({ id, name, attributes }) => (
+              <li key={id}>
+                {name}: {hallAttributes(attributes)}
+              </li>
+            ))}
+        </ul>
       </header>
       <Programme
         shows={shows}

@@ -16,9 +16,12 @@ function Receipts() {
   const { data, problem, reload } = useLoad(() =>
     call('get', '/v1/reservations/{id}/receipts', { path: { id: idInAddress() } }),
   );
-  if (!data) return problem ? <ProblemPage problem={problem} retry={reload} /> : <div class="loading" />;
+  // Only the reservation knows the cinema's country.
+  const order = useLoad(() => call('get', '/v1/reservations/{id}', { path: { id: idInAddress() } }));
+  if (!data || !(order.data ?? order.problem))
+    return problem ? <ProblemPage problem={problem} retry={reload} /> : <div class="loading" />;
   const [sale] = data.items;
-  setPageCurrency(sale?.total.currency);
+  setPageCurrency(sale?.total.currency, order.data?.show.country);
   return (
     <div class="receipts">
       <header>

@@ -1,6 +1,6 @@
 // Forms of the back office. What was typed stays after an error, and each error stands beside its field.
 
-import { type ComponentChildren, createContext } from 'preact';
+import { type ComponentChildren, createContext, type RefObject } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 import { Problem } from '../../api/problem.ts';
@@ -73,11 +73,13 @@ export function browserProblem(form: HTMLFormElement | null): Problem | undefine
   return errors.length ? refusal(errors) : undefined;
 }
 
-/** Moves the focus to the first invalid field. */
-export function focusInvalid(form: HTMLElement | null): void {
-  const first = form?.querySelector<HTMLElement>('[aria-invalid="true"]');
-  first?.closest('details')?.setAttribute('open', '');
-  first?.focus();
+/** Moves the focus to the first invalid field when a problem appears. */
+export function useFocusOnError(form: RefObject<HTMLElement>, problem: Problem | undefined): void {
+  useLayoutEffect(() => {
+    const first = problem && form.current?.querySelector<HTMLElement>('[aria-invalid="true"]');
+    first?.closest('details')?.setAttribute('open', '');
+    first?.focus();
+  }, [problem]);
 }
 
 interface FormProps {
@@ -97,7 +99,7 @@ export function Form({ form, submit = text.form.save, onReload, explain, actions
   const element = useRef<HTMLFormElement>(null);
   const [early, setEarly] = useState<Problem>();
   const problem = early ?? form.problem;
-  useLayoutEffect(() => problem && focusInvalid(element.current), [problem]);
+  useFocusOnError(element, problem);
   const onSubmit = (event: Event) => {
     event.preventDefault();
     const found = browserProblem(element.current);

@@ -19,6 +19,10 @@ import { isStaff, mayAddCinemas, useWorkplace, type Workplace } from './workplac
 interface Options {
   /** The sidebar stays folded, because the page needs the whole screen. */
   wide?: boolean;
+  /** For `mountStaff`: what stands in for the page while there is no cinema. */
+  Empty?: () => ComponentChildren;
+  /** For `mountOffice`: the page keeps its state when another cinema is chosen. */
+  ignoresCinema?: boolean;
 }
 
 /** Mounts a page about one cinema. */
@@ -27,8 +31,9 @@ export function mountStaff(
   Page: (props: { cinema: Cinema }) => ComponentChildren,
   options: Options = {},
 ): void {
+  const { Empty = () => <NoCinema title={title} /> } = options;
   mountFramed(title, options, ({ cinema, cinemas }) =>
-    cinema ? <Page key={cinema.id} cinema={cinema} /> : cinemas && <NoCinema title={title} />,
+    cinema ? <Page key={cinema.id} cinema={cinema} /> : cinemas && <Empty />,
   );
 }
 
@@ -41,7 +46,7 @@ export function mountOffice(
   mountFramed(title, options, ({ cinema, cinemas, problem }) => {
     // Accounts and films do not depend on the region whose cinemas cannot be listed.
     const known = cinemas ?? (problem && cinema && [cinema]);
-    return known && <Page key={cinema?.id} cinema={cinema} cinemas={known} />;
+    return known && <Page key={options.ignoresCinema ? '' : cinema?.id} cinema={cinema} cinemas={known} />;
   });
 }
 
@@ -86,7 +91,7 @@ export const NoCinema = ({ title }: { title: string }) => (
 function Frame({ wide, content }: { wide: boolean; content: Content }) {
   const workplace = useWorkplace();
   const { cinema, cinemas = [], choose, problem, reload } = workplace;
-  setPageCurrency(cinema?.currency);
+  setPageCurrency(cinema?.currency, cinema?.country);
   const [isOpen, setOpen] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
   const menu = sections(location.pathname);

@@ -2,9 +2,8 @@
 
 import { useEffect, useState } from 'preact/hooks';
 
-import { read } from '../../api/client.ts';
+import { call, read } from '../../api/client.ts';
 import { Problem } from '../../api/problem.ts';
-import { chosenRegion } from '../../api/region.ts';
 import { visitor, type Visitor } from '../../api/session.ts';
 import { store, stored } from '../../api/storage.ts';
 import { createStore } from '../../api/store.ts';
@@ -37,14 +36,12 @@ export const mayAddCinemas = () => grants().some(grant => isForPlanners(grant) &
 /** The companies that the person's roles name. */
 export const ownCompanyIds = (): string[] => [...new Set(grants().flatMap(({ company_id }) => company_id ?? []))];
 
-function ofRegion(region: string | undefined): Promise<Cinema[]> {
-  const headers = region ? { 'x-region': region } : undefined;
-  return allPages(cursor => read('/v1/cinemas', { query: { limit: 200, cursor }, ...(headers && { headers }) }));
-}
+const ofRegion = (region: string): Promise<Cinema[]> =>
+  allPages(cursor => call('get', '/v1/cinemas', { query: { limit: 200, cursor }, headers: { 'x-region': region } }));
 
-/** Only the list by distance spans all regions. */
+/** Only the list by distance spans all regions. `read` would name the region that the visitor chose as a customer. */
 const ofAllRegions = (): Promise<Cinema[]> =>
-  allPages(cursor => read('/v1/cinemas', { query: { near: '0,0', limit: 200, cursor } }));
+  allPages(cursor => call('get', '/v1/cinemas', { query: { near: '0,0', limit: 200, cursor } }));
 
 async function byId(id: string): Promise<Cinema[]> {
   try {
@@ -59,8 +56,8 @@ async function byId(id: string): Promise<Cinema[]> {
 const byName = (cinemas: Cinema[]) => cinemas.sort((a, b) => a.name.localeCompare(b.name, locale));
 
 async function listCinemas(): Promise<Cinema[]> {
-  const regions = grants().flatMap(grant => (isScoped(grant) ? [] : [grant.region ?? chosenRegion()]));
-  const lists = grants().some(grant => isScoped(grant) && !grant.cinema_id)
+  const regions = grants().flatMap(grant => (isScoped(grant) ? [] : (grant.region ?? [])));
+  const lists = grants().some(grant => !grant.cinema_id && (isScoped(grant) || !grant.region))
     ? [ofAllRegions()]
     : [
         ...[...new Set(regions)].map(ofRegion),

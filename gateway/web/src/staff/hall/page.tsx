@@ -1,78 +1,121 @@
-// Edits the seats of a hall. `/staff/halls/new` adds one to the chosen cinema.
+// A hall with its settings and its seats. `/staff/halls/new` adds one to the chosen cinema.
 
-import { useRef, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 
-import { call, read } from '../../api/client.ts';
-import type { Cinema } from '../../api/types.ts';
+import { call } from '../../api/client.ts';
+import type { Problem } from '../../api/problem.ts';
+import type { Cinema, Hall } from '../../api/types.ts';
 import { halls as text } from '../../text/halls.ts';
-import { Field } from '../../ui/field.tsx';
+import { staff } from '../../text/staff.ts';
+import { Button } from '../../ui/button.tsx';
 import { useLoad } from '../../ui/hooks.ts';
 import { idInAddress, setTitle } from '../../ui/mount.tsx';
-import { ProblemPage } from '../../ui/problem.tsx';
 import { toast } from '../../ui/toast.tsx';
+import { Confirm, Form, ifMatch, useForm } from '../frame/form.tsx';
 import { mountStaff } from '../frame/staff-page.tsx';
+import { Loaded, PageHead } from '../frame/table.tsx';
+import { AffectedShows } from '../seating/affected-shows.tsx';
 import { Editor } from './editor.tsx';
-import { layoutOf, newPlan, planOf } from './plan.ts';
+import { bodyOf, type Counts, HallFields, PlacesFields, valuesOf } from './fields.tsx';
+import { NewHall } from './new-hall.tsx';
+import { type Places, placesOf, rowsFor } from './places.ts';
+import { type HallRow, layoutOf, planOf } from './plan.ts';
 
 const id = idInAddress();
+const path = { id };
+const load = () => call('get', '/v1/halls/{id}', { path });
 
-function Hall({ cinema }: { cinema: Cinema }) {
+function HallPage({ cinema }: { cinema: Cinema }) {
   return id === 'new' ? <NewHall cinema={cinema} /> : <KnownHall />;
 }
 
 function KnownHall() {
-  const {
-    data: hall,
-    problem,
-    reload,
-  } = useLoad(async () => {
-    const hall = await read('/v1/halls/{id}', { path: { id } });
-    setTitle(hall.name);
-    return hall;
+  return <Loaded of={useLoad(load)}>{hall => <Parts loaded={hall} />}</Loaded>;
+}
+
+/** Settings and layout have a version each. A response renews only the part that was saved, as the other one is on screen. */
+function Parts({ loaded }: { loaded: Hall }) {
+  const [hall, setHall] = useState(loaded);
+  const [layout, setLayout] = useState(loaded);
+  const [asked, ask] = useState<'retire' | 'delete'>();
+  setTitle(hall.name);
+  const patch = async (fields: Partial<ReturnType<typeof bodyOf>> & { retired?: boolean }) =>
+    setHall(await call('patch', '/v1/halls/{id}', { path, body: { ...fields, revision: hall.revision } }));
+  const form = useForm(valuesOf(hall), async values => {
+    await patch(bodyOf(values));
+    toast(text.saved);
   });
-  const [version, setVersion] = useState<number>();
-  if (!hall) return problem ? <ProblemPage problem={problem} retry={reload} /> : <div class="loading" />;
+  const reload = async () => {
+    const theirs = await load();
+    setHall(theirs);
+    form.setAll(valuesOf(theirs));
+  };
+  const saveRows = async (rows: HallRow[]) => {
+    setLayout(await call('put', '/v1/halls/{id}/layout', { path, body: { rows }, headers: ifMatch(layout.version) }));
+    toast(text.saved);
+  };
+  const remove = async () => {
+    await call('delete', '/v1/halls/{id}', { path });
+    location.replace('/staff/halls');
+  };
+  const explain = ({ code }: Problem) => (code === 'hall-in-use' ? text.inUse : undefined);
+  const places = hall.free_seating ? placesOf(layout.rows) : undefined;
+  const retire = hall.retired ? text.reopen : text.retire;
   return (
     <>
-      <h1 class="staff-title">{hall.name}</h1>
-      <p class="lead">{text.keepsShows}</p>
-      <Editor
-        initial={planOf(hall.rows)}
-        isNew={false}
-        onSave={async plan => {
-          // The version alone is enough for `If-Match`.
-          const headers = { 'if-match': `"${version ?? hall.version}"` };
-          const body = { rows: layoutOf(plan) };
-          const after = await call('put', '/v1/halls/{id}/layout', { path: { id }, body, headers });
-          setVersion(after.version);
-          toast(text.saved);
-        }}
-      />
+      <PageHead title={hall.name} lead={hall.retired && text.isRetired}>
+        <Button class="small" onClick={() => ask('retire')}>
+          {retire}
+        </Button>
+        <Button class="small danger" onClick={() => ask('delete')}>
+          {text.remove}
+        </Button>
+      </PageHead>
+      <Form form={form} submit={text.saveSettings} class="panel" onReload={reload}>
+        <HallFields form={form} isNew={false} />
+      </Form>
+      <AffectedShows hall={layout} />
+      <h2 class="seats-title">{text.seats}</h2>
+      <p class="soft">
+        {text.keepsShows} {hall.free_seating && !places && text.onlyCounts}
+      </p>
+      {places ? (
+        <PlacesForm places={places} save={saveRows} />
+      ) : (
+        <Editor initial={planOf(layout.rows)} isNew={false} onSave={plan => saveRows(layoutOf(plan))} />
+      )}
+      {asked === 'retire' && (
+        <Confirm
+          title={hall.name}
+          action={retire}
+          onConfirm={() => patch({ retired: !hall.retired })}
+          onClose={() => ask(undefined)}
+        >
+          {hall.retired ? text.reopenMeans : text.retireMeans}
+        </Confirm>
+      )}
+      {asked === 'delete' && (
+        <Confirm
+          title={hall.name}
+          action={text.remove}
+          onConfirm={remove}
+          explain={explain}
+          onClose={() => ask(undefined)}
+        >
+          {text.removeMeans}
+        </Confirm>
+      )}
     </>
   );
 }
 
-function NewHall({ cinema }: { cinema: Cinema }) {
-  const [name, setName] = useState('');
-  const form = useRef<HTMLFormElement>(null);
+function PlacesForm({ places, save }: { places: Places; save: (rows: HallRow[]) => Promise<void> }) {
+  const form = useForm<Counts>(places, ({ places = 0, wheelchairs = 0 }) => save(rowsFor({ places, wheelchairs })));
   return (
-    <>
-      <h1 class="staff-title">{text.newHall}</h1>
-      <form class="hall-name" ref={form} onSubmit={event => event.preventDefault()}>
-        <Field label={text.name} name="name" value={name} onText={setName} maxLength={100} required />
-      </form>
-      <Editor
-        initial={newPlan(8, 14)}
-        isNew
-        validate={() => form.current!.reportValidity()}
-        onSave={async plan => {
-          const body = { name: name.trim(), rows: layoutOf(plan) };
-          const hall = await call('post', '/v1/cinemas/{id}/halls', { path: { id: cinema.id }, body });
-          location.replace(`/staff/halls/${hall.id}`);
-        }}
-      />
-    </>
+    <Form form={form} submit={staff.form.save} class="panel free">
+      <PlacesFields form={form} />
+    </Form>
   );
 }
 
-mountStaff(text.title, Hall);
+mountStaff(text.title, HallPage);

@@ -7,6 +7,7 @@ import { staff as text } from '../../text/staff.ts';
 import { useLoad, useNow } from '../../ui/hooks.ts';
 import { Poster } from '../../ui/poster/index.tsx';
 import { ProblemPage } from '../../ui/problem.tsx';
+import { saleEndsAt } from '../../ui/sale.ts';
 import { businessDay, dayName } from '../../ui/business-day.ts';
 import { clockTime } from '../../ui/time.ts';
 import { DayChooser } from '../frame/day-chooser.tsx';
@@ -16,6 +17,8 @@ import { Occupancy } from '../frame/occupancy.tsx';
 import { ShiftBar } from '../frame/shift.tsx';
 import { mountStaff } from '../frame/staff-page.tsx';
 import { useEvery } from '../frame/use-every.ts';
+import { isPlanner } from '../frame/workplace.ts';
+import { Checklist, Welcome } from './checklist.tsx';
 
 const REFRESH_MS = 20_000;
 
@@ -36,6 +39,7 @@ function Today({ cinema }: { cinema: Cinema }) {
         </h1>
         <DayChooser day={day} today={today} onChoose={choose} />
       </header>
+      {isPlanner() && <Checklist cinema={cinema} />}
       <ShiftBar cinema={cinema.id} />
       {shows ? (
         <>
@@ -81,12 +85,13 @@ function Slot({ show, film }: { show: Show; film: Film | undefined }) {
         <h2>{title}</h2>
         <p class="soft">
           {hall_name}
+          {show.visibility === 'private' && ` · ${text.private}`}
           {isCanceled ? ` · ${text.canceled}` : hasBegun && !isOver && ` · ${text.running}`}
         </p>
       </div>
       <Occupancy seats={show.availability} />
       <p class="actions">
-        {!isCanceled && !hasBegun && (
+        {!isCanceled && now() < saleEndsAt(show, 'counter') && (
           <a class="button primary" href={`/staff/counter/${id}`} aria-label={text.sellFor(title)}>
             {text.sell}
           </a>
@@ -104,4 +109,4 @@ function Slot({ show, film }: { show: Show; film: Film | undefined }) {
   );
 }
 
-mountStaff(text.pages.overview, Today);
+mountStaff(text.pages.overview, Today, { Empty: Welcome });
