@@ -178,6 +178,7 @@ pub fn problem_codes() -> Vec<common::ProblemCode> {
         accounts::problems::CODES,
         companies::problems::CODES,
         movies::problems::CODES,
+        tables::CODES,
         policy::problems::CODES,
     ]
     .concat()

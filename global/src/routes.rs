@@ -3,9 +3,8 @@
 use std::sync::Arc;
 
 use axum::Router;
-use axum::extract::DefaultBodyLimit;
 use axum::routing::get;
-use common::authz::Permission::{self, Public, Role, RoleInBody, SignedIn};
+use common::authz::Permission::{self, EitherRoleInBody, Public, Role, RoleInBody, SignedIn};
 use common::authz::{Authority, Permissions};
 use common::http::guarded;
 use utoipa::openapi::OpenApi;
@@ -86,16 +85,13 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/policies", Role("policy", "write")),
     ("DELETE", "/v1/policies", Role("policy", "write")),
     ("GET", "/v1/audit", RoleInBody("audit", "read")),
-    ("POST", "/v1/movies", Role("movie", "write")),
-    ("POST", "/v1/movies/import", Role("movie", "write")),
-    ("PATCH", "/v1/movies/{id}", Role("movie", "write")),
-    ("DELETE", "/v1/movies/{id}", Role("movie", "write")),
+    ("POST", "/v1/movies", EitherRoleInBody(["movie", "show"], "write")),
+    ("POST", "/v1/movies/import", EitherRoleInBody(["movie", "show"], "write")),
+    ("PATCH", "/v1/movies/{id}", EitherRoleInBody(["movie", "show"], "write")),
+    ("DELETE", "/v1/movies/{id}", EitherRoleInBody(["movie", "show"], "write")),
 ];
 
 fn documented() -> OpenApiRouter<App> {
-    let large = OpenApiRouter::new()
-        .routes(routes!(import::import))
-        .layer(DefaultBodyLimit::max(import::MAX_IMPORT_BYTES));
     OpenApiRouter::new()
         .routes(routes!(auth::sign_up))
         .routes(routes!(token::create))
@@ -149,7 +145,7 @@ fn documented() -> OpenApiRouter<App> {
         .routes(routes!(jwks::jwks))
         .routes(routes!(movies::create))
         .routes(routes!(movies::update, movies::delete))
-        .merge(large)
+        .routes(routes!(import::import))
 }
 
 fn api(authority: Arc<Authority>, permissions: Permissions) -> anyhow::Result<(Router<App>, OpenApi)> {

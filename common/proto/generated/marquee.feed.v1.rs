@@ -142,7 +142,7 @@ pub struct GetMovieRequest {
     #[prost(string, tag = "1")]
     pub movie_id: ::prost::alloc::string::String,
 }
-#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+#[derive(Clone, PartialEq, ::prost::Message)]
 pub struct Movie {
     #[prost(string, tag = "1")]
     pub movie_id: ::prost::alloc::string::String,
@@ -170,6 +170,39 @@ pub struct Movie {
     pub version: i64,
     #[prost(string, tag = "12")]
     pub distributor: ::prost::alloc::string::String,
+    /// empty: the shared catalogue
+    #[prost(string, tag = "13")]
+    pub company_id: ::prost::alloc::string::String,
+    #[prost(string, optional, tag = "14")]
+    pub trailer_url: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(string, optional, tag = "15")]
+    pub tmdb: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(string, optional, tag = "16")]
+    pub imdb: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(string, optional, tag = "17")]
+    pub eidr: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(string, optional, tag = "18")]
+    pub comscore: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(message, repeated, tag = "19")]
+    pub localized: ::prost::alloc::vec::Vec<Localized>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Localized {
+    #[prost(string, optional, tag = "1")]
+    pub country: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(string, optional, tag = "2")]
+    pub language: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(string, optional, tag = "3")]
+    pub title: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(string, optional, tag = "4")]
+    pub synopsis: ::core::option::Option<::prost::alloc::string::String>,
+    /// the label; without it the ages mean nothing
+    #[prost(string, optional, tag = "5")]
+    pub rating: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(uint32, optional, tag = "6")]
+    pub min_age: ::core::option::Option<u32>,
+    #[prost(uint32, optional, tag = "7")]
+    pub accompanied_from: ::core::option::Option<u32>,
 }
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Heartbeat {}

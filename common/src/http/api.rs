@@ -104,8 +104,13 @@ fn complete_operation(operation: &mut Operation, permission: Permission, has_par
     // An empty list states that the call needs no token; without any list the document would leave that open.
     let bearer = || SecurityRequirement::new::<&str, [&str; 0], &str>("bearer", []);
     operation.security = Some(if signed_in { vec![bearer()] } else { Vec::new() });
-    let by_role =
-        matches!(permission, Permission::Role(..) | Permission::EitherRole(..) | Permission::RoleInBody(..));
+    let by_role = matches!(
+        permission,
+        Permission::Role(..)
+            | Permission::EitherRole(..)
+            | Permission::RoleInBody(..)
+            | Permission::EitherRoleInBody(..)
+    );
     let standard = [
         ("400", "The request is malformed", true),
         ("401", "No valid access token", signed_in),

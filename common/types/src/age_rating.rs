@@ -8,7 +8,7 @@ use utoipa::ToSchema;
 #[serde(deny_unknown_fields)]
 pub struct AgeRating {
     /// As the country's board writes it.
-    #[schema(min_length = 1, example = "FSK 12")]
+    #[schema(min_length = 1, max_length = 200, example = "FSK 12")]
     pub label: String,
     /// The age from which visitors may come alone.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -3,23 +3,24 @@
 use axum::extract::State;
 use axum::response::Response;
 use common::authz::Authorized;
-use common::catalogue::Movie;
+use common::catalogue::{Details, ExternalIds, Localized, Movie};
 use common::http::{Conditions, Json, Path, reject_invalid_fields, with_etag};
 use common::problem::ProblemDetails;
-use common::{MovieId, Problem};
+use common::{CompanyId, MovieId, Problem};
 use http::{HeaderValue, StatusCode, header};
 use jiff::civil::Date;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
+use super::owners::{self, MAX_OWN_FILMS};
 use super::rules::Facts;
-use super::store;
+use super::{details, store};
 use crate::app::App;
 use crate::audit;
 use crate::client::Client;
-use crate::fault::{Fault, Result};
-use crate::feed;
+use crate::fault::Result;
 use crate::patch::present;
+use crate::{feed, platform_version};
 
 /// Absent and `null` fields are unknown.
 #[derive(Deserialize, utoipa::ToSchema)]
@@ -46,14 +47,23 @@ pub struct NewMovie {
     pub cast: Option<Vec<String>>,
     #[schema(max_length = 10000)]
     pub synopsis: Option<String>,
+    /// The company whose own film it is. By default it joins the shared catalogue, or for a manager their only company.
+    pub company_id: Option<CompanyId>,
+    #[schema(max_length = 500, example = "https://example.org/trailer")]
+    pub trailer_url: Option<String>,
+    pub external_ids: Option<ExternalIds>,
+    #[schema(max_items = 50)]
+    pub localized: Option<Vec<Localized>>,
 }
 
-fn is_duplicate(fault: &Fault) -> bool {
-    fault.unique_index() == Some("movies_natural_key")
-}
-
-fn already_exists() -> Problem {
-    Problem::conflict("movie-exists", "there is a film with this title and release date")
+/// Turns the violation of the natural key into its problem.
+pub(super) fn unless_duplicate(written: Result<()>) -> Result<()> {
+    written.map_err(|fault| match fault.unique_index() {
+        Some("movies_natural_key") => {
+            Problem::conflict("movie-exists", "there is a film with this title and release date").into()
+        }
+        _ => fault,
+    })
 }
 
 /// A film as the audit log records it.
@@ -62,18 +72,21 @@ fn audit_value(movie: &Movie) -> Option<Value> {
 }
 
 /// Add a film to the catalogue.
+///
+/// `movie:write` allows any film. Whoever plans shows for a company adds, changes and deletes that company's own films.
 #[utoipa::path(post, path = "/v1/movies", tag = "movies", operation_id = "create_movie", request_body = NewMovie,
     responses(
         (status = 201, description = "The film", body = Movie,
             headers(("ETag" = String, description = "For `If-Match`"))),
-        (status = 409, description = "`movie-exists`: there is a film with this title and release date", body = ProblemDetails,
-            content_type = "application/problem+json")))]
+        (status = 409, description = "`movie-exists`: its owner has a film with this title and release date; `too-many-films`; `upgrade-not-finished`",
+            body = ProblemDetails, content_type = "application/problem+json")))]
 pub async fn create(
     State(app): State<App>,
     authorized: Authorized,
     client: Client,
     Json(new): Json<NewMovie>,
 ) -> Result<Response> {
+    let owner = owners::of_new(&app, &authorized, new.company_id)?;
     let facts = Facts {
         title: new.title,
         release_date: new.release_date,
@@ -84,19 +97,31 @@ pub async fn create(
         distributor: new.distributor,
         cast: new.cast.unwrap_or_default(),
         synopsis: new.synopsis,
+        details: Details {
+            trailer_url: new.trailer_url,
+            external_ids: new.external_ids.unwrap_or_default(),
+            localized: new.localized.unwrap_or_default(),
+        },
     }
     .normalized();
     reject_invalid_fields(facts.field_errors())?;
-    let movie = store::new_movie(facts);
+    let movie = store::new_movie(facts, owner);
 
     let mut db = app.db().await?;
     let tx = db.transaction().await?;
     feed::store::lock(&tx).await?;
+    if let Some(company) = owner {
+        owners::require_company(&tx, company).await?;
+        if store::count_of(&tx, company).await? >= MAX_OWN_FILMS {
+            let detail = format!("a company has at most {MAX_OWN_FILMS} films of its own");
+            return Err(Problem::conflict("too-many-films", detail).into());
+        }
+    } else if movie.details != Details::default() {
+        platform_version::require(&tx, details::VERSION).await?;
+    }
     let position = feed::store::allocate_positions(&tx, 1).await?;
     let movies = std::slice::from_ref(&movie);
-    store::insert(&tx, movies, position)
-        .await
-        .map_err(|f| if is_duplicate(&f) { already_exists().into() } else { f })?;
+    unless_duplicate(store::insert(&tx, movies, position).await)?;
     let entry = audit::Entry {
         actor: Some(authorized.actor()?.user()),
         action: "movie.create",
@@ -105,7 +130,7 @@ pub async fn create(
         after: audit_value(&movie),
         address: &client.address,
     };
-    audit::write(&tx, entry).await?;
+    owners::audit(&tx, owner, entry).await?;
     tx.commit().await?;
     drop(db);
     app.feed.publish(position).await;
@@ -146,6 +171,16 @@ pub struct ChangeMovie {
     #[schema(max_length = 10000)]
     #[serde(default, deserialize_with = "present")]
     pub synopsis: Option<Option<String>>,
+    #[schema(max_length = 500)]
+    #[serde(default, deserialize_with = "present")]
+    pub trailer_url: Option<Option<String>>,
+    /// Replaces all ids.
+    #[serde(default, deserialize_with = "present")]
+    pub external_ids: Option<Option<ExternalIds>>,
+    /// Replaces all entries.
+    #[schema(max_items = 50)]
+    #[serde(default, deserialize_with = "present")]
+    pub localized: Option<Option<Vec<Localized>>>,
 }
 
 impl ChangeMovie {
@@ -161,6 +196,11 @@ impl ChangeMovie {
             distributor: self.distributor.unwrap_or(old.distributor),
             cast: self.cast.map_or(old.cast, Option::unwrap_or_default),
             synopsis: self.synopsis.unwrap_or(old.synopsis),
+            details: Details {
+                trailer_url: self.trailer_url.unwrap_or(old.details.trailer_url),
+                external_ids: self.external_ids.map_or(old.details.external_ids, Option::unwrap_or_default),
+                localized: self.localized.map_or(old.details.localized, Option::unwrap_or_default),
+            },
         }
         .normalized()
     }
@@ -175,7 +215,7 @@ impl ChangeMovie {
     responses(
         (status = 200, description = "The film as it is now", body = Movie,
             headers(("ETag" = String, description = "For `If-Match`"))),
-        (status = 409, description = "`movie-exists`: there is another film with this title and release date",
+        (status = 409, description = "`movie-exists`: its owner has another film with this title and release date; `upgrade-not-finished`",
             body = ProblemDetails, content_type = "application/problem+json"),
         (status = 412, description = "`precondition-failed`", body = ProblemDetails,
             content_type = "application/problem+json")))]
@@ -191,18 +231,20 @@ pub async fn update(
     let tx = db.transaction().await?;
     feed::store::lock(&tx).await?;
     let before = store::find_for_update(&tx, id).await?.ok_or_else(|| Problem::not_found("movie"))?;
+    owners::require(&app, &authorized, before.company_id)?;
     let facts = change.applied_to(&before);
     reject_invalid_fields(facts.field_errors())?;
     conditions.require_version(before.version)?;
     if facts == Facts::of(&before) {
         return Ok(with_etag(StatusCode::OK, before.version, &before));
     }
+    if facts.details != before.details {
+        platform_version::require(&tx, details::VERSION).await?;
+    }
     let after = store::changed_movie(&before, facts);
     let position = feed::store::allocate_positions(&tx, 1).await?;
     let movies = std::slice::from_ref(&after);
-    store::update(&tx, movies, position)
-        .await
-        .map_err(|f| if is_duplicate(&f) { already_exists().into() } else { f })?;
+    unless_duplicate(store::update(&tx, movies, position).await)?;
     let entry = audit::Entry {
         actor: Some(authorized.actor()?.user()),
         action: "movie.update",
@@ -211,7 +253,7 @@ pub async fn update(
         after: audit_value(&after),
         address: &client.address,
     };
-    audit::write(&tx, entry).await?;
+    owners::audit(&tx, before.company_id, entry).await?;
     tx.commit().await?;
     drop(db);
     app.feed.publish(position).await;
@@ -238,6 +280,7 @@ pub async fn delete(
     let tx = db.transaction().await?;
     feed::store::lock(&tx).await?;
     let before = store::find_for_update(&tx, id).await?.ok_or_else(|| Problem::not_found("movie"))?;
+    owners::require(&app, &authorized, before.company_id)?;
     conditions.require_version(before.version)?;
     let position = feed::store::allocate_positions(&tx, 1).await?;
     store::delete(&tx, id, position).await?;
@@ -249,7 +292,7 @@ pub async fn delete(
         after: None,
         address: &client.address,
     };
-    audit::write(&tx, entry).await?;
+    owners::audit(&tx, before.company_id, entry).await?;
     tx.commit().await?;
     drop(db);
     app.feed.publish(position).await;

@@ -1,11 +1,13 @@
 //! Writes to the catalogue. Regions serve the reads, from the copy that the feed replicates.
 
-mod dates;
-mod decode;
+mod details;
 pub mod handlers;
 pub mod import;
-pub mod parse;
+mod import_run;
+mod matching;
+mod owners;
+mod parse;
 pub mod problems;
+mod ratings;
 pub mod rules;
 pub mod store;
-mod table;

@@ -4,9 +4,41 @@ fn today() -> Date {
     jiff::civil::date(2026, 11, 20)
 }
 
+/// A film or its rejection.
+#[derive(Debug, PartialEq)]
+struct Row {
+    line: u64,
+    title: Option<String>,
+    facts: Result<Facts, Refusal>,
+    warnings: Vec<String>,
+}
+
+fn rows(list: &List) -> Vec<Row> {
+    let row = |film: Result<Film, RowReport>| match film {
+        Ok(Film { line, facts, warnings, .. }) => {
+            Row { line, title: Some(facts.title.clone()), facts: Ok(facts), warnings }
+        }
+        Err(RowReport { line, title, code, reason, warnings, .. }) => {
+            Row { line, title, facts: Err(Refusal::new(code.unwrap(), reason.unwrap())), warnings }
+        }
+    };
+    list.films().map(row).collect()
+}
+
 fn csv(body: &[u8], today: Date) -> Result<Vec<Row>, Problem> {
-    let body = body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(body);
-    Ok(CsvRows::new(body, today)?.collect())
+    Ok(rows(&List::read(body, 10_000, &Options::default(), Localized::default(), today)?))
+}
+
+/// The films of a file from Austria, and the report.
+fn read(file: &str, answers: &str) -> (Vec<Result<Facts, Refusal>>, Report) {
+    let options = Options { answers: Some(answers.into()), ..Options::default() };
+    let place = Localized { country: Some("at".into()), ..Localized::default() };
+    let list = List::read(file.as_bytes(), 100, &options, place, today()).unwrap();
+    (rows(&list).into_iter().map(|row| row.facts).collect(), list.report())
+}
+
+fn first(file: &str) -> Facts {
+    read(file, "").0.remove(0).unwrap()
 }
 
 const HEADER: &str =
@@ -112,6 +144,8 @@ fn common_date_formats_are_parsed() {
         ("15 de marzo de 2026", "2026-03-15"),
         ("\"Sunday, March 15, 2026\"", "2026-03-15"),
         ("12/31/98", "1998-12-31"),
+        ("46096", "2026-03-15"),
+        ("20260315", "2026-03-15"),
         ("Dec 15 39", "1939-12-15"),
     ] {
         assert_eq!(date_of(&one(&format!("X,{text},,,,,,,,"))), expected, "{text}");
@@ -127,7 +161,6 @@ fn common_date_formats_are_parsed() {
     }
     let reason = one("X,03/04/2026,,,,,,,,").facts.unwrap_err().reason;
     assert!(reason.contains("2026-03-04 or 2026-04-03") && reason.contains("write it as"), "{reason}");
-    assert!(one("X,46096,,,,,,,,").facts.unwrap_err().reason.contains("spreadsheet"));
     assert_eq!(code(&one("X,Jun 12 0098,,,,,,,,")), "invalid-field");
     for unknown in ["", " - ", "n/a"] {
         assert_eq!(one(&format!("X,{unknown},,,,,,,,")).facts.unwrap().release_date, None);
@@ -176,7 +209,7 @@ fn an_invalid_row_does_not_affect_others() {
         [
             (2, "ok"),
             (4, "ok"),
-            (6, "wrong-field-count"),
+            (6, "ok"),
             (7, "not-utf8"),
             (8, "ok"),
             (9, "duplicate"),
@@ -189,7 +222,7 @@ fn an_invalid_row_does_not_affect_others() {
 
 #[test]
 fn an_invalid_header_is_rejected() {
-    for bad in ["", "name,date\n", "title,title\n", "release_date\n", "title,budget\nA,1\n", "\u{feff}"] {
+    for bad in ["", "budget,date\n", "release_date\n", "\u{feff}"] {
         assert!(csv(bad.as_bytes(), today()).is_err(), "{bad:?}");
     }
     assert_eq!(csv(b"title\n", today()).unwrap(), []);
@@ -206,7 +239,7 @@ fn json_lines_are_parsed_like_csv() {
 ["X"]
 {"release_date":"1999-04-04"}
 {"title":1776}"#;
-    let rows: Vec<Row> = json_lines(body.as_bytes(), today()).collect();
+    let rows: Vec<Row> = csv(body.as_bytes(), today()).unwrap();
     let seen: Vec<_> =
         rows.iter().map(|r| (r.line, r.facts.as_ref().map_or_else(|e| e.code, |_| "ok"))).collect();
     assert_eq!(
@@ -215,7 +248,7 @@ fn json_lines_are_parsed_like_csv() {
             (1, "ok"),
             (3, "ok"),
             (4, "duplicate"),
-            (5, "malformed-json"),
+            (5, "ok"),
             (6, "malformed-json"),
             (7, "malformed-json"),
             (8, "missing-title"),
@@ -245,7 +278,6 @@ fn european_spreadsheet_formats_are_parsed() {
     let body = "Neue Filme;;;;\r\n;;;;\r\nTitel;Release Date;Laufzeit;Cast;\r\n\
                 Die Fälscher;15.03.2026;112 min;\"Karl Markovics; August Diehl\";\r\n;;;;\r\n\
                 Alien;03/04/2026;90;;\r\nMoon;;;;x\r\n";
-    let body = body.replace("Laufzeit", "Runtime");
     let rows = csv(body.as_bytes(), today()).unwrap();
     let seen: Vec<_> =
         rows.iter().map(|r| (r.line, r.facts.as_ref().map_or_else(|e| e.code, |_| "ok"))).collect();
@@ -253,4 +285,70 @@ fn european_spreadsheet_formats_are_parsed() {
     let facts = rows[0].facts.as_ref().unwrap();
     assert_eq!((facts.title.as_str(), facts.runtime_min), ("Die Fälscher", Some(112)));
     assert_eq!(facts.cast, ["Karl Markovics", "August Diehl"]);
+}
+
+#[test]
+fn the_exports_of_film_sites_are_read() {
+    let film = first(
+        "Const,Your Rating,Date Rated,Title,Original Title,IMDb Rating,Runtime (mins),Year,Genres,Directors\n\
+         tt0000042,8,2026-01-02,Salt Roads,Salzstraßen,7.1,101,2025,\"Drama, War\",Ann Berg\n",
+    );
+    assert_eq!((film.title.as_str(), film.runtime_min, film.rating), ("Salt Roads", Some(101), None));
+    assert_eq!(
+        (film.release_date.unwrap().year(), film.details.external_ids.imdb.unwrap().as_str()),
+        (2025, "tt0000042")
+    );
+
+    let (films, report) =
+        read("Date,Name,Year,Rating\n2026-01-02,Salt Roads,2025,4\n2026-01-03,Tin Sky,2024,3.5\n", "");
+    assert!(films.iter().all(|film| film.as_ref().unwrap().rating.is_none()));
+    assert_eq!(
+        report.columns.iter().map(|c| c.field).collect::<Vec<_>>(),
+        [None, Some("title"), Some("year"), None]
+    );
+
+    let film = first(
+        r#"{"page": 1, "results": [{"title": "Tin Sky", "overview": "It rains.", "runtime": 88.0,
+            "genres": [{"id": 1, "name": "Drama"}, {"id": 2, "name": "Crime"}], "cast": ["Hale, Tom"],
+            "external_ids": {"tmdb": "https://www.themoviedb.org/movie/77-tin-sky", "imdb": "7.4"}}]}"#,
+    );
+    assert_eq!((film.genre.as_deref(), film.runtime_min), (Some("Drama, Crime"), Some(88)));
+    assert_eq!(film.cast, ["Hale, Tom"]);
+    assert_eq!(film.details.external_ids.iter().collect::<Vec<_>>(), [("tmdb", "77")]);
+    assert_eq!(
+        first("Film,Starring\nTin Sky,\"Ann Berg, Sam Hale, Jr., Li Wu\"\n").cast,
+        ["Ann Berg", "Sam Hale, Jr.", "Li Wu"]
+    );
+}
+
+#[test]
+fn a_score_is_no_age_rating() {
+    let rating = |value: &str, answers: &str| {
+        read(&format!("Title,Rating\nTin Sky,{value}\n"), answers)
+            .0
+            .remove(0)
+            .map(|film| film.rating)
+            .map_err(|why| why.code)
+    };
+    for score in ["6.8", "8/10", "85%", "73"] {
+        assert_eq!(rating(score, ""), Ok(None), "{score}");
+    }
+    for age in ["PG-13", "12", "6", "0"] {
+        assert_eq!(rating(age, ""), Ok(Some(age.into())));
+    }
+    assert_eq!(rating("7", ""), Err("open-question"));
+    assert_eq!(rating("7", "rating-column:age"), Ok(Some("7".into())));
+    assert_eq!(rating("7", "rating-column:score"), Ok(None));
+    assert_eq!(first("Title,Rating,Certificate\nTin Sky,6.8,15\n").rating.as_deref(), Some("15"));
+}
+
+#[test]
+fn local_columns_become_the_facts_of_their_countries() {
+    let film = first("Titel;FSK;BBFC;Verleihtitel;Mindestalter\nTin Sky;ab 12;15;Blechhimmel;14\n");
+    let expected = serde_json::json!([
+        {"country": "DE", "age_rating": {"label": "FSK 12", "min_age": 12, "accompanied_from": 6}},
+        {"country": "GB", "age_rating": {"label": "15", "min_age": 15}},
+        {"country": "AT", "title": "Blechhimmel", "age_rating": {"label": "14+", "min_age": 14}},
+    ]);
+    assert_eq!(serde_json::json!(film.details.localized), expected);
 }

@@ -10,10 +10,9 @@ pub const CODES: &[ProblemCode] = &[
         "Change the existing film instead.",
     ),
     ProblemCode::new(
-        "unknown-encoding",
-        &[422],
-        "The encoding of the uploaded film list cannot be determined, or the file is a workbook.",
-        "Save the file as \"CSV UTF-8\", or name its encoding in the content type: `text/csv; \
-         charset=windows-1250`.",
+        "too-many-films",
+        &[409],
+        "The company has 10,000 films of its own.",
+        "Delete films that it no longer shows.",
     ),
 ];

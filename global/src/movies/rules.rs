@@ -1,8 +1,12 @@
 //! Validation of a film's fields, and the key that identifies a film. Pure.
 
 use common::FieldError;
+use common::catalogue::Details;
 use common::text::{clean, nfc, trim};
 use jiff::civil::Date;
+use tables::Refusal;
+
+use super::details;
 
 /// The first public screening was in December 1895.
 const FIRST_YEAR: i16 = 1890;
@@ -22,12 +26,17 @@ pub struct Facts {
     pub distributor: Option<String>,
     pub cast: Vec<String>,
     pub synopsis: Option<String>,
+    pub details: Details,
 }
 
 /// Text in Unicode normal form C, with single spaces and trimmed ends; `None` if nothing is left.
 pub fn normalize(text: &str) -> Option<String> {
     let words: Vec<&str> = trim(text).split_whitespace().collect();
     (!words.is_empty()).then(|| nfc(&words.join(" ")))
+}
+
+pub fn is_synopsis(text: &str) -> bool {
+    text.chars().count() <= 10_000 && !text.chars().any(|c| c.is_control() && !"\n\r\t".contains(c))
 }
 
 impl Facts {
@@ -41,6 +50,7 @@ impl Facts {
         self.distributor = again(self.distributor);
         self.cast = self.cast.iter().filter_map(|name| normalize(name)).collect();
         self.synopsis = self.synopsis.map(|s| clean(&s)).filter(|s| !s.is_empty());
+        self.details = details::normalized(self.details);
         self
     }
 
@@ -54,7 +64,11 @@ impl Facts {
         let line =
             |text: &str, max: usize| text.chars().count() <= max && !text.chars().any(char::is_control);
         check("title", !self.title.is_empty(), "is missing".into());
-        check("title", line(&self.title, 300), "must be at most 300 characters".into());
+        check(
+            "title",
+            line(&self.title, 300),
+            "must be at most 300 characters, without control characters".into(),
+        );
         for (field, value) in [
             ("rating", &self.rating),
             ("genre", &self.genre),
@@ -66,23 +80,33 @@ impl Facts {
         }
         let cast_ok = self.cast.len() <= 100 && self.cast.iter().all(|name| line(name, 200));
         check("cast", cast_ok, "must be at most 100 names of at most 200 characters".into());
-        let synopsis_ok = self.synopsis.as_deref().is_none_or(|text| {
-            text.chars().count() <= 10_000 && !text.chars().any(|c| c.is_control() && !"\n\r\t".contains(c))
-        });
+        let synopsis_ok = self.synopsis.as_deref().is_none_or(is_synopsis);
         check("synopsis", synopsis_ok, "must be at most 10000 characters".into());
         let runtime_ok = self.runtime_min.is_none_or(|m| (1..=MAX_RUNTIME_MIN).contains(&m));
         check("runtime_min", runtime_ok, format!("must be 1 to {MAX_RUNTIME_MIN} minutes"));
         let date_ok = self.release_date.is_none_or(|d| (FIRST_YEAR..=LAST_YEAR).contains(&d.year()));
         check("release_date", date_ok, format!("must be in the years {FIRST_YEAR} to {LAST_YEAR}"));
+        errors.extend(details::errors(&self.details));
         errors
     }
 
-    /// Identifies a film: the title without case, punctuation and the position of its article, and the release
-    /// date.
-    pub fn natural_key(&self) -> String {
-        let date = self.release_date.map(|d| d.to_string()).unwrap_or_default();
-        format!("{}|{date}", title_key(&self.title))
+    /// The first error, for a row of an import.
+    pub fn require_valid(&self) -> Result<(), Refusal> {
+        match self.field_errors().first() {
+            None => Ok(()),
+            Some(fault) => Err(Refusal::new("invalid-field", format!("`{}` {}", fault.field, fault.message))),
+        }
     }
+
+    pub fn natural_key(&self) -> String {
+        natural_key(&self.title, self.release_date)
+    }
+}
+
+/// Identifies a film among those of its owner: the title without case, punctuation and the position of its article,
+/// and the release date.
+pub fn natural_key(title: &str, release_date: Option<Date>) -> String {
+    format!("{}|{}", title_key(title), release_date.map(|date| date.to_string()).unwrap_or_default())
 }
 
 /// Articles that lists move to the end of a title. The German `die` is missing, since English titles can end
@@ -90,7 +114,7 @@ impl Facts {
 const ARTICLES: [&str; 11] = ["the", "a", "an", "das", "der", "le", "la", "les", "el", "los", "il"];
 
 /// `The Fog`, `the fog` and `Fog, The` have the same key; `Alien` and `Alien³` have different ones.
-fn title_key(title: &str) -> String {
+pub fn title_key(title: &str) -> String {
     let lower = article_moved(title)
         .unwrap_or_else(|| title.to_owned())
         .to_lowercase()

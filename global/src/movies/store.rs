@@ -1,15 +1,15 @@
 //! The catalogue in Postgres. Every write takes a feed position for each film that it changes; the caller must
 //! hold the feed lock.
 
-use common::MovieId;
-use common::catalogue::Movie;
+use common::catalogue::{Details, Movie};
 use common::proto::feed::{self as proto, Update, update};
+use common::{CompanyId, MovieId};
 use deadpool_postgres::GenericClient;
 use serde_json::json;
 use tokio_postgres::Row;
 use tokio_postgres::types::Json;
 
-use super::rules::Facts;
+use super::rules::{Facts, natural_key, title_key};
 use crate::db;
 use crate::fault::Result;
 
@@ -25,10 +25,11 @@ impl Facts {
             distributor: movie.distributor.clone(),
             cast: movie.cast.clone(),
             synopsis: movie.synopsis.clone(),
+            details: movie.details.clone(),
         }
     }
 
-    fn into_movie(self, id: MovieId, version: i64) -> Movie {
+    fn into_movie(self, id: MovieId, company_id: Option<CompanyId>, version: i64) -> Movie {
         Movie {
             id,
             title: self.title,
@@ -40,6 +41,8 @@ impl Facts {
             distributor: self.distributor,
             cast: self.cast,
             synopsis: self.synopsis,
+            company_id,
+            details: self.details,
             version,
         }
     }
@@ -56,8 +59,13 @@ fn from_row(row: &Row) -> Movie {
         distributor: row.get("distributor"),
         cast: row.get("cast"),
         synopsis: row.get("synopsis"),
+        details: row.get::<_, Json<Details>>("details").0,
     };
-    facts.into_movie(MovieId(row.get("id")), row.get("version"))
+    facts.into_movie(
+        MovieId(row.get("id")),
+        row.get::<_, Option<_>>("company_id").map(CompanyId),
+        row.get("version"),
+    )
 }
 
 /// Selects the columns that [`from_row`] reads.
@@ -65,7 +73,7 @@ macro_rules! select_movie {
     ($rest:literal) => {
         concat!(
             "SELECT id, title, release_date, runtime_min, rating, genre, director, distributor, \"cast\",
-                    synopsis, version, deleted, position, natural_key FROM movies ",
+                    synopsis, company_id, details, version, deleted, position FROM movies ",
             $rest
         )
     };
@@ -91,17 +99,35 @@ pub async fn changed_after(db: &impl GenericClient, after: i64, limit: i64) -> R
     Ok(db::rows(db, sql, &[&after, &limit]).await?.iter().map(update).collect())
 }
 
-/// Finds films by their natural keys.
-pub async fn find_by_keys(db: &impl GenericClient, keys: &[String]) -> Result<Vec<(String, Movie)>> {
-    let sql = select_movie!("WHERE natural_key = ANY($1) AND NOT deleted");
-    let rows = db::rows(db, sql, &[&keys]).await?;
-    Ok(rows.iter().map(|row| (row.get("natural_key"), from_row(row))).collect())
+/// The films of the shared catalogue and of `owner` that have the title or an external id of one of these.
+pub async fn find_related(
+    db: &impl GenericClient,
+    owner: Option<CompanyId>,
+    films: &[&Facts],
+) -> Result<Vec<Movie>> {
+    let title = |facts: &&Facts| title_key(&facts.title).split('|').next().unwrap_or_default().to_owned();
+    let titles: Vec<String> = films.iter().map(title).collect();
+    let ids = films.iter().flat_map(|facts| facts.details.external_ids.iter());
+    let ids: Vec<serde_json::Value> = ids.map(|(database, id)| json!({ database: id })).collect();
+    let sql = select_movie!(
+        "WHERE NOT deleted AND (company_id IS NULL OR company_id = $1)
+           AND (split_part(natural_key, '|', 1) = ANY ($2) OR details -> 'external_ids' @> ANY ($3::jsonb[]))"
+    );
+    // Not a cached statement: its plan would stay that of the empty table with which an import may begin.
+    Ok(db.query(sql, &[&owner.map(|id| id.0), &titles, &ids]).await?.iter().map(from_row).collect())
+}
+
+/// The number of the company's own films.
+pub async fn count_of(db: &impl GenericClient, company: CompanyId) -> Result<usize> {
+    let sql = "SELECT count(*) FROM movies WHERE company_id = $1 AND NOT deleted";
+    Ok(usize::try_from(db::one(db, sql, &[&company.0]).await?.get::<_, i64>(0)).unwrap_or(usize::MAX))
 }
 
 /// Films as JSON records for `jsonb_to_recordset`; their positions end at `last`.
 fn as_records(movies: &[Movie], last: i64) -> Json<serde_json::Value> {
     let count = i64::try_from(movies.len()).expect("a batch fits in memory");
     let record = |(movie, i): (&Movie, i64)| {
+        let owner = movie.company_id.map(|company| format!("|{company}")).unwrap_or_default();
         json!({
             "id": movie.id.0,
             "title": movie.title,
@@ -114,7 +140,9 @@ fn as_records(movies: &[Movie], last: i64) -> Json<serde_json::Value> {
             "cast": movie.cast,
             "synopsis": movie.synopsis,
             "version": movie.version,
-            "natural_key": Facts::of(movie).natural_key(),
+            "company_id": movie.company_id.map(|id| id.0),
+            "details": movie.details,
+            "natural_key": natural_key(&movie.title, movie.release_date) + owner.as_str(),
             "position": last - count + 1 + i,
         })
     };
@@ -124,12 +152,13 @@ fn as_records(movies: &[Movie], last: i64) -> Json<serde_json::Value> {
 /// Violates the unique index `movies_natural_key` when one of the films exists.
 pub async fn insert(db: &impl GenericClient, movies: &[Movie], last_position: i64) -> Result<()> {
     let sql = r#"INSERT INTO movies (id, title, release_date, runtime_min, rating, genre, director, distributor,
-                                     "cast", synopsis, version, natural_key, position)
+                                     "cast", synopsis, version, natural_key, position, company_id, details)
                  SELECT id, title, release_date, runtime_min, rating, genre, director, distributor,
-                        "cast", synopsis, version, natural_key, position
+                        "cast", synopsis, version, natural_key, position, company_id, details
                  FROM jsonb_to_recordset($1::jsonb) AS r (id uuid, title text, release_date date,
                       runtime_min integer, rating text, genre text, director text, distributor text,
-                      "cast" text[], synopsis text, version bigint, natural_key text, position bigint)"#;
+                      "cast" text[], synopsis text, version bigint, natural_key text, position bigint,
+                      company_id uuid, details jsonb)"#;
     db::run(db, sql, &[&as_records(movies, last_position)]).await?;
     Ok(())
 }
@@ -140,10 +169,11 @@ pub async fn update(db: &impl GenericClient, movies: &[Movie], last_position: i6
                         runtime_min = r.runtime_min, rating = r.rating, genre = r.genre,
                         director = r.director, distributor = r.distributor, "cast" = r."cast",
                         synopsis = r.synopsis, version = r.version, natural_key = r.natural_key,
-                        position = r.position
+                        position = r.position, details = r.details
                  FROM jsonb_to_recordset($1::jsonb) AS r (id uuid, title text, release_date date,
                       runtime_min integer, rating text, genre text, director text, distributor text,
-                      "cast" text[], synopsis text, version bigint, natural_key text, position bigint)
+                      "cast" text[], synopsis text, version bigint, natural_key text, position bigint,
+                      company_id uuid, details jsonb)
                  WHERE m.id = r.id"#;
     db::run(db, sql, &[&as_records(movies, last_position)]).await?;
     Ok(())
@@ -158,11 +188,11 @@ pub async fn delete(db: &impl GenericClient, id: MovieId, position: i64) -> Resu
 }
 
 /// A new film with these facts, at version 1.
-pub fn new_movie(facts: Facts) -> Movie {
-    facts.into_movie(MovieId(common::clock::uuid_v7()), 1)
+pub fn new_movie(facts: Facts, owner: Option<CompanyId>) -> Movie {
+    facts.into_movie(MovieId(common::clock::uuid_v7()), owner, 1)
 }
 
 /// The film with new facts and the next version.
 pub fn changed_movie(movie: &Movie, facts: Facts) -> Movie {
-    facts.into_movie(movie.id, movie.version + 1)
+    facts.into_movie(movie.id, movie.company_id, movie.version + 1)
 }

@@ -157,6 +157,10 @@ mod tests {
             let text = std::fs::read_to_string(&file).unwrap();
             // Only tables of routes: `("GET", "/v1/…", Role("resource", "action"))`.
             for line in text.lines().filter(|line| line.contains("\"/v1/") && !line.contains("//")) {
+                if let Some((_, rest)) = line.split_once("EitherRoleInBody([") {
+                    let parts: Vec<&str> = rest.split('"').collect();
+                    required.extend([1, 3].map(|at| (parts[at].to_owned(), parts[5].to_owned())));
+                }
                 let kinds = ["Role(\"", "OwnerOr(\"", "RoleInBody(\""];
                 let Some(rest) = kinds.iter().find_map(|kind| Some(line.split_once(kind)?.1)) else {
                     continue;

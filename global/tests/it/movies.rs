@@ -5,6 +5,7 @@ use std::time::{Duration, Instant};
 use reqwest::Method;
 use serde_json::{Value, json};
 
+use crate::companies::{announce, grant, new_company};
 use crate::support::{Answer, Service, start};
 
 const REAL_FILE: &[u8] = include_bytes!("../../../data/movies.csv");
@@ -12,6 +13,11 @@ const REAL_FILE: &[u8] = include_bytes!("../../../data/movies.csv");
 async fn import(s: &Service, token: &str, kind: &'static str, body: impl Into<reqwest::Body>) -> Answer {
     let request = s.request(Method::POST, "/v1/movies/import", Some(token));
     s.send(request.header("content-type", kind).body(body)).await
+}
+
+async fn import_with(s: &Service, token: &str, query: &str, file: &'static str) -> Answer {
+    let request = s.request(Method::POST, &format!("/v1/movies/import?{query}"), Some(token));
+    s.send(request.header("content-type", "application/octet-stream").body(file)).await
 }
 
 fn counts(report: &Answer) -> [u64; 5] {
@@ -77,7 +83,7 @@ async fn an_import_updates_known_films_and_keeps_values_that_it_lacks() {
     assert_eq!((&now.body["synopsis"], &now.body["runtime_min"]), (&json!("It comes."), &json!(89)));
     assert_eq!((&now.body["version"], &now.body["title"]), (&json!(2), &json!("The fog")));
 
-    import(&s, &root, "text/csv", "name\nX\n").await.problem(422, "invalid-request");
+    import(&s, &root, "text/csv", "budget\n1\n").await.problem(422, "invalid-request");
     import(&s, &root, "text/plain", "title\nX\n").await.problem(415, "unsupported-media-type");
     let large = format!("title\n{}\n", "x".repeat(2 * 1024 * 1024));
     assert_eq!(counts(&import(&s, &root, "text/csv", large).await.expect(200)), [1, 0, 0, 0, 1]);
@@ -108,6 +114,33 @@ async fn a_film_list_is_imported_as_excel_saves_it() {
         .flat_map(u16::to_le_bytes)
         .collect();
     assert_eq!(counts(&import(&s, &root, "text/csv", utf_16).await.expect(200)), [1, 0, 0, 1, 0]);
+    // A date that has moved or is missing makes no second film; a remake does.
+    let moved = "Film,Release\nDie Fälscher,2026-04-02\n";
+    let preview = import_with(&s, &root, "dry_run=true", moved).await.expect(200);
+    let change = json!([{"field": "release_date", "from": "2026-03-15", "to": "2026-04-02"}]);
+    assert_eq!(
+        (&preview.body["rows"][0]["changes"], &preview.body["rows"][0]["movie_id"]),
+        (&change, &film.body["id"])
+    );
+    let other_length = "Film,Length\nDie Fälscher,60\n";
+    for (query, file, expected) in [
+        ("", moved, [1, 0, 1, 0, 0]),
+        ("", "Film,Year,Length\nDie Fälscher,2026,112\nSum,,112\n", [2, 0, 0, 1, 0]),
+        ("", "Film,Length\nDie Fälscher,113\n", [1, 0, 1, 0, 0]),
+        ("", other_length, [1, 0, 0, 0, 1]),
+        ("", "Film,Year\nDie Fälscher,1951\n", [1, 1, 0, 0, 0]),
+        ("answers=same-film.2:new", other_length, [1, 1, 0, 0, 0]),
+        ("", other_length, [1, 0, 0, 1, 0]),
+    ] {
+        assert_eq!(
+            counts(&import_with(&s, &root, query, file).await.expect(200)),
+            expected,
+            "{query} {file}"
+        );
+    }
+    for query in ["dry_run=perhaps", "country=D1", "size=1"] {
+        import_with(&s, &root, query, moved).await.problem(422, "invalid-request");
+    }
     let mac = b"title\nL\x8eon\n".as_slice();
     import(&s, &root, "text/csv", mac).await.problem(422, "unknown-encoding");
     let named = import(&s, &root, "text/csv; charset=macintosh", mac).await.expect(200);
@@ -158,4 +191,66 @@ async fn a_film_is_created_changed_and_deleted() {
     s.delete(&path, &root).await.problem(404, "not-found");
     s.patch(&path, &root, json!({"genre": "Drama"})).await.problem(404, "not-found");
     s.delete("/v1/movies/mov_x", &root).await.problem(404, "not-found");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_company_keeps_films_of_its_own() {
+    let (_postgres, s) = start().await;
+    let root = s.token("root").await;
+    let with_id = json!({"title": "Tin Sky", "runtime_min": 88, "external_ids": {"imdb": "https://www.imdb.com/title/tt0000042/"}});
+    s.post("/v1/movies", &root, with_id.clone()).await.problem(409, "upgrade-not-finished");
+    announce(&s, 3, &[]).await;
+    let shared = s.post("/v1/movies", &root, with_id).await.expect(201);
+    assert_eq!(shared.body["external_ids"], json!({"imdb": "tt0000042"}));
+    let (ours, theirs) = (new_company(&s, &root).await, new_company(&s, &root).await);
+    let mut tokens = Vec::new();
+    for (name, role, company) in
+        [("ann", "manager", &ours), ("bob", "manager", &theirs), ("cy_", "employee", &ours)]
+    {
+        let path = format!("/v1/users/{}/roles", s.sign_up(name).await);
+        s.put(&path, &root, json!([grant(role, company)])).await.expect(200);
+        tokens.push(s.token(name).await);
+    }
+    let [ann, bob, cashier] = tokens.as_slice() else { unreachable!() };
+
+    let german = json!([{"country": "DE", "title": "Salzstraßen", "age_rating": {"label": "FSK 12", "min_age": 12, "accompanied_from": 6}}]);
+    let new = json!({"title": "Salt Roads", "trailer_url": "https://example.org/t", "localized": german});
+    let own = s.post("/v1/movies", ann, new.clone()).await.expect(201);
+    assert_eq!((own.text("company_id"), &own.body["localized"]), (ours.clone(), &german));
+    s.post("/v1/movies", ann, new.clone()).await.problem(409, "movie-exists");
+    s.post("/v1/movies", bob, new.clone()).await.expect(201);
+    s.post("/v1/movies", cashier, new).await.problem(403, "forbidden");
+    s.post("/v1/movies", bob, json!({"title": "X", "company_id": ours})).await.problem(403, "forbidden");
+    let path = |film: &Answer| format!("/v1/movies/{}", film.text("id"));
+    for (film, token) in [(&own, bob), (&shared, ann)] {
+        s.patch(&path(film), token, json!({"genre": "Drama"})).await.problem(403, "forbidden");
+        s.delete(&path(film), token).await.problem(403, "forbidden");
+    }
+    let too_old =
+        json!({"country": "DE", "age_rating": {"label": "12", "min_age": 12, "accompanied_from": 12}});
+    for (bad, field) in [
+        (json!({"trailer_url": "javascript:alert(1)"}), "trailer_url"),
+        (json!({"external_ids": {"tmdb": "tt1"}}), "external_ids.tmdb"),
+        (json!({"localized": [{"title": "Nowhere"}]}), "localized[0].country"),
+        (json!({"localized": [too_old]}), "localized[0].age_rating.accompanied_from"),
+    ] {
+        let problem = s.patch(&path(&own), ann, bad).await.problem(422, "invalid-request");
+        assert_eq!(problem.body["errors"][0]["field"], field, "{}", problem.body);
+    }
+
+    // An import changes the company's films, and copies a shared one only if it is asked to.
+    let list = "Title,Runtime,IMDb ID\nSalt Roads,101,\nTin Sky,90,tt0000042\nNew Snow,70,\n";
+    for (query, expected) in [
+        ("dry_run=true", [3, 1, 1, 0, 1]),
+        ("answers=shared-films:keep", [3, 1, 1, 1, 0]),
+        ("answers=shared-films:copy", [3, 1, 0, 2, 0]),
+        ("", [3, 0, 0, 3, 0]),
+    ] {
+        assert_eq!(counts(&import_with(&s, ann, query, list).await.expect(200)), expected, "{query}");
+    }
+    import_with(&s, bob, &format!("company_id={ours}"), list).await.problem(403, "forbidden");
+    assert_eq!(s.patch(&path(&shared), &root, json!({})).await.expect(200).body["version"], 1);
+    let renamed = import_with(&s, &root, "", "Title,IMDb ID\nLead Sky,tt0000042\n").await.expect(200);
+    assert_eq!(renamed.body["questions"][0]["choices"][0]["id"], shared.body["id"]);
+    s.delete(&path(&own), ann).await.expect(204);
 }

@@ -111,6 +111,7 @@ async fn coming_shows(app: &App, region: &RegionName, id: MovieId) -> Result<Vec
                     s.starts_at, s.on_sale_at, c.time_zone
              FROM shows s JOIN cinemas c ON c.id = s.cinema_id JOIN halls h ON h.id = s.hall_id
              WHERE s.movie_id = $1 AND s.home = $3 AND s.starts_at > now() AND s.status <> 'canceled'
+               AND show_is_listed(s.view)
              ORDER BY s.starts_at, s.id LIMIT $2",
         )
         .await

@@ -33,8 +33,8 @@ pub const FEATURE: Feature = Feature {
 const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/movies", Permission::Public),
     ("GET", "/v1/movies/{id}", Permission::Public),
-    ("PUT", "/v1/movies/{id}/poster", Permission::Role("show", "write")),
-    ("DELETE", "/v1/movies/{id}/poster", Permission::Role("show", "write")),
+    ("PUT", "/v1/movies/{id}/poster", Permission::RoleInBody("show", "write")),
+    ("DELETE", "/v1/movies/{id}/poster", Permission::RoleInBody("show", "write")),
     ("GET", "/v1/regions/{name}/posters/{digest}", Permission::Public),
 ];
 

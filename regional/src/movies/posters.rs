@@ -1,5 +1,6 @@
 //! Posters of films. Each region has its own, because posters differ between markets. All companies of a region show
-//! them, so only roles for the whole region change them. The other regions serve copies from the region's journal.
+//! those of the shared catalogue, so a role for one company changes only the posters of that company's own films. The
+//! other regions serve copies from the region's journal.
 //!
 //! The service never decodes an image. It derives the media type from the first bytes and accepts only formats that
 //! cannot contain scripts. A poster's URL contains the digest of the image, so clients can cache it without a limit.
@@ -97,9 +98,26 @@ async fn own_url(app: &App, movie: MovieId) -> Result<Option<String>, Problem> {
     Ok(urls(app, app.region(), &[movie]).await?.remove(&movie))
 }
 
+/// 403 unless the caller plans shows in all of this region, or for the company whose own film it is.
+async fn require_right(app: &App, authorized: &Authorized, id: MovieId) -> Result<(), Problem> {
+    let region = app.region();
+    if authorized.may(Some(region), "show", "write") {
+        return Ok(());
+    }
+    let has_company = !authorized.companies().is_empty();
+    let owner = if has_company { super::find(app, id).await?.and_then(|film| film.company_id) } else { None };
+    match owner {
+        Some(company) if authorized.may_within(company, std::slice::from_ref(region), "show", "write") => {
+            Ok(())
+        }
+        _ => authorized.require_in(Some(region)),
+    }
+}
+
 /// Set a film's poster
 ///
-/// The poster applies in the region that handles the request; `X-Region` selects it.
+/// The poster applies in the region that handles the request; `X-Region` selects it. A role for one company or cinema
+/// sets only the posters of that company's own films.
 #[utoipa::path(
     put, path = "/v1/movies/{id}/poster", tag = "movies", operation_id = "set_poster",
     params(("id" = MovieId, Path)),
@@ -113,6 +131,7 @@ pub async fn set(
     Path(id): Path<MovieId>,
     Json(new): Json<NewPoster>,
 ) -> Result<Json<Poster>, Problem> {
+    require_right(&app, &authorized, id).await?;
     let (image, media_type) = new.checked()?;
     super::find(&app, id).await?.ok_or_else(|| Problem::not_found("movie"))?;
     let poster = Poster { poster_url: url(app.region(), &Sha256::digest(&image)) };
@@ -144,6 +163,7 @@ pub async fn delete(
     origin: RequestOrigin,
     Path(id): Path<MovieId>,
 ) -> Result<StatusCode, Problem> {
+    require_right(&app, &authorized, id).await?;
     let line =
         Line::new(app.region(), authorized.user(), origin.address_text(), "poster.delete", id.to_string());
     let decide = || async {

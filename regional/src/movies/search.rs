@@ -8,7 +8,7 @@ use std::ops::RangeInclusive;
 
 use common::catalogue::Movie;
 use common::http::{Page, Paging};
-use common::{CinemaId, Problem, RegionName, text};
+use common::{CinemaId, CompanyId, Problem, RegionName, text};
 use jiff::civil::Date;
 use tokio_postgres::types::ToSql;
 use uuid::Uuid;
@@ -21,7 +21,7 @@ use crate::app::{App, db_failed};
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct Search {
-    /// Words of the title. Words with typing errors are found too.
+    /// Words of the title or of a local title. Words with typing errors are found too.
     #[param(max_length = 200, example = "godfahter")]
     pub q: Option<String>,
     #[param(max_length = 100, example = "Drama")]
@@ -34,6 +34,10 @@ pub struct Search {
     pub sort: Option<Sort>,
     /// The name of a region or the id of a cinema. Returns only films that have a future show there.
     pub showing_in: Option<String>,
+    /// Leaves out the own films of all other companies.
+    pub company_id: Option<CompanyId>,
+    /// With `company_id`: leaves out the shared catalogue too.
+    pub only_own: Option<bool>,
     #[param(minimum = 1, maximum = 200)]
     pub limit: Option<u32>,
     /// The `next_cursor` of the page before.
@@ -80,15 +84,18 @@ fn patterns(q: &str) -> Vec<String> {
 }
 
 /// The filter of all searches. $1 is the folded search text, $2 its [`patterns`], $3 the genre's spellings,
-/// $4 and $5 the first day of the year and of the next year, $6 the region, $7 the cinema. A null matches everything.
+/// $4 and $5 the first day of the year and of the next year, $6 the region, $7 the cinema, $11 the company, $12 whether
+/// only its own films count. A null matches everything.
 const FILTER: &str = "NOT m.deleted
-    AND ($1::text IS NULL OR m.title_key %> $1 OR m.title_key LIKE ANY ($2))
+    AND ($1::text IS NULL OR m.title_key %> $1 OR m.title_key LIKE ANY ($2)
+         OR m.local_keys %> $1 OR m.local_keys LIKE ANY ($2))
+    AND ($11::uuid IS NULL OR m.company_id = $11 OR m.company_id IS NULL AND NOT $12::boolean)
     AND ($3::text[] IS NULL OR m.genre = ANY ($3))
     AND ($4::date IS NULL OR m.release_date >= $4 AND m.release_date < $5::date)
     AND ($6::text IS NULL OR EXISTS (
         SELECT FROM shows s
         WHERE s.movie_id = m.id AND s.home = $6 AND ($7::uuid IS NULL OR s.cinema_id = $7)
-          AND s.starts_at > now() AND s.status <> 'canceled'))";
+          AND s.starts_at > now() AND s.status <> 'canceled' AND show_is_listed(s.view)))";
 
 impl Sort {
     /// The sort key, its direction, and the expression that converts the cursor's text ($8) to the key's type.
@@ -97,9 +104,10 @@ impl Sort {
             // Complete titles rank before parts of longer titles, and the text as it was typed before its swapped
             // forms. The key is a whole number, so that cursors compare exactly.
             Self::Relevance => (
-                "round((2 * word_similarity($1, m.title_key) + similarity($1, m.title_key)
-                     + CASE WHEN m.title_key = $1 THEN 2
-                            WHEN m.title_key LIKE ($2::text[])[1] THEN 1
+                "round((2 * greatest(word_similarity($1, m.title_key), word_similarity($1, m.local_keys))
+                     + greatest(similarity($1, m.title_key), similarity($1, m.local_keys))
+                     + CASE WHEN m.title_key = $1 OR $1 = ANY (string_to_array(m.local_keys, chr(10))) THEN 2
+                            WHEN m.title_key LIKE ($2::text[])[1] OR m.local_keys LIKE ($2::text[])[1] THEN 1
                             WHEN m.title_key LIKE ANY ($2) THEN 0.75 ELSE 0 END) * 10000)::integer",
                 "DESC",
                 "$8::text::integer",
@@ -148,6 +156,8 @@ struct ValidSearch {
     genre: Option<String>,
     years: Option<(Date, Date)>,
     showing: Option<(RegionName, Option<CinemaId>)>,
+    company: Option<CompanyId>,
+    only_own: bool,
     sort: Sort,
     after: Option<(String, Uuid)>,
     limit: i64,
@@ -173,6 +183,10 @@ impl Search {
             Some(year @ 1800..=2200) => Some((Date::constant(year, 1, 1), Date::constant(year + 1, 1, 1))),
             Some(_) => return Err(Problem::invalid("year", "must be between 1800 and 2200")),
         };
+        let only_own = self.only_own == Some(true);
+        if only_own && self.company_id.is_none() {
+            return Err(Problem::invalid("only_own", "needs a `company_id`"));
+        }
         let paging = Paging { limit: self.limit, cursor: self.cursor };
         let after = match paging.after()? {
             None => None,
@@ -186,6 +200,8 @@ impl Search {
             genre: genre.as_deref().map(text::fold),
             years,
             showing: self.showing_in.map(|place| showing(app, served, &place)).transpose()?,
+            company: self.company_id,
+            only_own,
             sort,
             after,
             limit: paging.limit()?,
@@ -241,7 +257,7 @@ async fn run(
     let region = wanted.showing.as_ref().map(|(region, _)| region.as_str());
     let cinema = wanted.showing.as_ref().and_then(|(_, cinema)| cinema.map(|c| c.0));
     let (key, id) = wanted.after.as_ref().map(|(key, id)| (key, id)).unzip();
-    let parameters: [&(dyn ToSql + Sync); 10] = [
+    let parameters: [&(dyn ToSql + Sync); 12] = [
         &wanted.q,
         &wanted.q.as_deref().map(patterns),
         &genres,
@@ -252,6 +268,8 @@ async fn run(
         &key,
         &id,
         &(wanted.limit + 1),
+        &wanted.company.map(|id| id.0),
+        &wanted.only_own,
     ];
     let rows = transaction.query(&statement, &parameters).await?;
     transaction.commit().await?;

@@ -1,16 +1,17 @@
 //! The region's copy of the catalogue. Deleted films stay as marked rows, so that late messages cannot restore them.
 //! A row is replaced only by the same or a later version.
 
-use common::MovieId;
-use common::catalogue::Movie;
-use common::text::fold;
+use common::catalogue::{Details, Movie};
+use common::text::{containing, fold};
+use common::{CompanyId, MovieId};
 use deadpool_postgres::GenericClient;
+use tokio_postgres::types::Json;
 use tokio_postgres::{Error, Row};
 use uuid::Uuid;
 
 /// The columns of searches and look-ups, in the order of [`movie`].
 pub const COLUMNS: &str = "id, title, release_date, runtime_min, rating, genre, director, distributor, \
-     cast_names, synopsis, version";
+     cast_names, synopsis, company_id, details, version";
 
 pub fn movie(row: &Row) -> Result<Movie, Error> {
     Ok(Movie {
@@ -24,8 +25,31 @@ pub fn movie(row: &Row) -> Result<Movie, Error> {
         distributor: row.try_get("distributor")?,
         cast: row.try_get("cast_names")?,
         synopsis: row.try_get("synopsis")?,
+        company_id: row.try_get::<_, Option<Uuid>>("company_id")?.map(CompanyId),
+        details: row.try_get::<_, Json<Details>>("details")?.0,
         version: row.try_get("version")?,
     })
+}
+
+/// The column `local_keys`.
+fn local_keys(movie: &Movie) -> String {
+    movie.titles().skip(1).map(fold).collect::<Vec<_>>().join("\n")
+}
+
+/// The films with this title or local title that the company may show: its own first, then the newest.
+pub async fn by_title(
+    client: &impl GenericClient,
+    company: CompanyId,
+    title: &str,
+) -> Result<Vec<Movie>, Error> {
+    let select = format!(
+        "SELECT {COLUMNS} FROM movies
+         WHERE NOT deleted AND (company_id IS NULL OR company_id = $1)
+           AND (title_key = $2 OR local_keys LIKE $3 AND $2 = ANY (string_to_array(local_keys, chr(10))))
+         ORDER BY company_id IS NULL, release_date DESC NULLS LAST, id LIMIT 20"
+    );
+    let (statement, key) = (client.prepare_cached(&select).await?, fold(title));
+    client.query(&statement, &[&company.0, &key, &containing(&key)]).await?.iter().map(movie).collect()
 }
 
 /// Whether this region knows a film.
@@ -51,14 +75,15 @@ pub async fn put(client: &impl GenericClient, movie: &Movie, deleted: bool) -> R
     let statement = client
         .prepare_cached(
             "INSERT INTO movies (id, title, title_key, release_date, runtime_min, rating, genre, director,
-                                 distributor, cast_names, synopsis, version, deleted)
-             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
+                                 distributor, cast_names, synopsis, version, deleted, company_id, details, local_keys)
+             VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16)
              ON CONFLICT (id) DO UPDATE SET
                  title = excluded.title, title_key = excluded.title_key,
                  release_date = excluded.release_date, runtime_min = excluded.runtime_min,
                  rating = excluded.rating, genre = excluded.genre, director = excluded.director,
                  distributor = excluded.distributor, cast_names = excluded.cast_names,
-                 synopsis = excluded.synopsis, version = excluded.version, deleted = excluded.deleted
+                 synopsis = excluded.synopsis, version = excluded.version, deleted = excluded.deleted,
+                 company_id = excluded.company_id, details = excluded.details, local_keys = excluded.local_keys
              WHERE movies.version <= excluded.version",
         )
         .await?;
@@ -79,6 +104,9 @@ pub async fn put(client: &impl GenericClient, movie: &Movie, deleted: bool) -> R
                 &movie.synopsis,
                 &movie.version,
                 &deleted,
+                &movie.company_id.map(|id| id.0),
+                &Json(&movie.details),
+                &local_keys(movie),
             ],
         )
         .await?;
@@ -103,28 +131,30 @@ const BATCH: i64 = 5_000;
 
 /// Replaces outdated search keys; returns their number.
 pub async fn update_search_keys(client: &impl GenericClient) -> Result<u64, Error> {
-    let select = "SELECT id, title, title_key FROM movies WHERE id > $1 ORDER BY id LIMIT $2";
-    // A film that changes meanwhile gets its new key with the change.
-    let update = "UPDATE movies m SET title_key = n.key
-                  FROM unnest($1::uuid[], $2::text[], $3::text[]) AS n (id, title, key)
-                  WHERE m.id = n.id AND m.title = n.title";
+    let select =
+        format!("SELECT {COLUMNS}, title_key, local_keys FROM movies WHERE id > $1 ORDER BY id LIMIT $2");
+    // A film that changes meanwhile gets its new keys with the change.
+    let update = "UPDATE movies m SET title_key = n.key, local_keys = n.local
+                  FROM unnest($1::uuid[], $2::bigint[], $3::text[], $4::text[]) AS n (id, version, key, local)
+                  WHERE m.id = n.id AND m.version = n.version";
     let (mut updated, mut last) = (0, Uuid::nil());
     loop {
-        let films = client.query(select, &[&last, &BATCH]).await?;
-        let Some(film) = films.last() else { return Ok(updated) };
-        last = film.get("id");
-        let (mut ids, mut titles, mut keys) = (Vec::<Uuid>::new(), Vec::<&str>::new(), Vec::new());
-        for film in &films {
-            let title: &str = film.get("title");
-            let key = fold(title);
-            if key != film.get::<_, &str>("title_key") {
-                ids.push(film.get("id"));
-                titles.push(title);
+        let rows = client.query(select.as_str(), &[&last, &BATCH]).await?;
+        let Some(row) = rows.last() else { return Ok(updated) };
+        last = row.get("id");
+        let (mut ids, mut versions, mut keys, mut locals) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+        for row in &rows {
+            let film = movie(row)?;
+            let (key, local) = (fold(&film.title), local_keys(&film));
+            if key != row.get::<_, &str>("title_key") || local != row.get::<_, &str>("local_keys") {
+                ids.push(film.id.0);
+                versions.push(film.version);
                 keys.push(key);
+                locals.push(local);
             }
         }
         if !ids.is_empty() {
-            updated += client.execute(update, &[&ids, &titles, &keys]).await?;
+            updated += client.execute(update, &[&ids, &versions, &keys, &locals]).await?;
         }
     }
 }

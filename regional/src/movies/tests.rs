@@ -19,6 +19,8 @@ fn film(title: &str, released: Option<&str>, genre: Option<&str>) -> Movie {
         distributor: None,
         cast: vec!["A".into(), "B".into()],
         synopsis: None,
+        company_id: None,
+        details: Default::default(),
         version: 3,
     }
 }
@@ -358,6 +360,41 @@ async fn a_poster_needs_a_small_raster_image_and_a_manager_of_the_region() {
     let scoped = format!("Bearer {scoped}");
     for (method, body) in [("PUT", Some(poster(JPEG, 99))), ("DELETE", None)] {
         assert_eq!(region.send(method, &path, &[("authorization", &scoped)], body).await.status, 403);
+    }
+    for (company, statuses) in
+        [(common::CompanyId::FIRST, [200, 204]), (common::CompanyId::new(), [403, 403])]
+    {
+        let own = Movie { id: MovieId::new(), company_id: Some(company), ..film.clone() };
+        keep(&region, &own).await;
+        let path = format!("/v1/movies/{}/poster", own.id);
+        for ((method, body), status) in
+            [("PUT", Some(poster(JPEG, 99))), ("DELETE", None)].into_iter().zip(statuses)
+        {
+            assert_eq!(region.send(method, &path, &[("authorization", &scoped)], body).await.status, status);
+        }
+    }
+}
+
+#[tokio::test]
+async fn films_are_found_by_their_local_titles_and_by_their_company() {
+    let region = TestRegion::start(None).await;
+    let (ours, theirs) = (common::CompanyId::FIRST, common::CompanyId::new());
+    let details = json!({"localized": [{"language": "fr", "title": "Le Bac"}, {"country": "DE", "title": "Die Nachtfähre"}]});
+    let shared = Movie { details: serde_json::from_value(details).unwrap(), ..film("The Ferry", None, None) };
+    let own = Movie { company_id: Some(ours), ..film("Our Town", None, None) };
+    for film in [&shared, &own, &Movie { company_id: Some(theirs), ..film("Their Town", None, None) }] {
+        keep(&region, film).await;
+    }
+    let found = async |query: &str| region.get(&format!("/v1/movies?{query}")).await;
+    assert_eq!(found("q=nachtfahre").await.column("title"), ["The Ferry"]);
+    assert_eq!(found(&format!("company_id={ours}")).await.column("title"), ["Our Town", "The Ferry"]);
+    assert_eq!(found(&format!("company_id={ours}&only_own=true")).await.column("title"), ["Our Town"]);
+    assert_eq!(region.get("/v1/movies?only_own=true").await.fields(), ["only_own"]);
+    let db = region.app.db().await.unwrap();
+    assert_eq!(store::by_title(&db, ours, "DIE NACHTFÄHRE").await.unwrap(), [shared]);
+    assert_eq!(store::by_title(&db, ours, "our town").await.unwrap(), [own]);
+    for title in ["Their Town", "Nachtfähre"] {
+        assert_eq!(store::by_title(&db, ours, title).await.unwrap(), []);
     }
 }
 

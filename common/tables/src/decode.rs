@@ -4,8 +4,8 @@
 use std::borrow::Cow;
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
-use common::Problem;
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use types::Problem;
 
 /// A file in UTF-8. If it was sent in UTF-8, single lines may still be malformed.
 pub struct Decoded<'a> {
@@ -14,15 +14,9 @@ pub struct Decoded<'a> {
     pub encoding: &'static str,
 }
 
-/// `charset` is the parameter of the content type.
-///
 /// # Errors
 /// 422 for an unknown `charset`, and for a file whose encoding cannot be determined.
 pub fn decode<'a>(body: &'a [u8], charset: Option<&str>) -> Result<Decoded<'a>, Problem> {
-    // The first bytes of .xlsx and .ods files, and of .xls files.
-    if body.starts_with(b"PK\x03\x04") || body.starts_with(b"\xd0\xcf\x11\xe0") {
-        return Err(unclear("the file is a workbook and not CSV"));
-    }
     if let Some((encoding, mark)) = Encoding::for_bom(body) {
         return convert(&body[mark..], encoding);
     }
@@ -48,9 +42,7 @@ fn convert<'a>(body: &'a [u8], encoding: &'static Encoding) -> Result<Decoded<'a
 }
 
 fn unclear(why: &str) -> Problem {
-    let detail = format!(
-        "{why}; save it as “CSV UTF-8”, or name its encoding, as in `content-type: text/csv; charset=windows-1250`"
-    );
+    let detail = format!("{why}; save it as “CSV UTF-8”, or name its encoding, as in `charset=windows-1250`");
     Problem::unprocessable("unknown-encoding", detail).field("charset", "cannot be determined from the file")
 }
 
@@ -144,7 +136,6 @@ mod tests {
         let mac = b"title\nL\x8eon\nDie F\x8alscher\n";
         assert_eq!(read(mac, None), Err("unknown-encoding"));
         assert_eq!(read(mac, Some("macintosh")).unwrap().0, "title\nLéon\nDie Fälscher\n");
-        assert_eq!(read(b"PK\x03\x04\x14\0", None), Err("unknown-encoding"));
         assert_eq!(read(b"title\n", Some("klingon")), Err("invalid-request"));
     }
 
