@@ -23,8 +23,8 @@ function plainImports(): Plugin {
 }
 
 /**
- * Gives the dialogs that change paid seats their own copy of the modules that they share with the show page. Otherwise they
- * would become one more script and one more style sheet of that page, which every customer loads during an on-sale.
+ * Gives the dialogs that change paid seats, and the show page's lazy parts, their own copy of the modules that they share
+ * with that page. Otherwise these would become more files of the page, which every customer loads during an on-sale.
  */
 function copySeatMap(): Plugin {
   const copied = /src\/(seat-map\/|customer\/show\/|text\/(\w+\/)?show\.)/;
@@ -33,7 +33,11 @@ function copySeatMap(): Plugin {
     apply: 'build',
     enforce: 'pre',
     async resolveId(source, importer) {
-      if (!importer || !/(\/(change|exchange|seats)-dialog\.tsx|\?copy)$/.test(importer)) return undefined;
+      if (
+        !importer
+        || !/(\/((change|exchange|seats|contact)-dialog|places|seat-list|still-held)\.tsx|\?copy)$/.test(importer)
+      )
+        return undefined;
       const found = await this.resolve(source, importer);
       return found && copied.test(found.id) ? `${found.id}?copy` : undefined;
     },
@@ -59,13 +63,16 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'films', test: /src\/(ui\/(poster|business-day|runtime)|customer\/browse|text\/(\w+\/)?browse)/ },
+            { name: 'facts', test: /src\/(ui|text(\/\w+)?)\/show-facts/, priority: 1 },
+            { name: 'fields', test: /src\/ui\/(dialog|field|person-fields)/, priority: 1 },
+            { name: 'lines', test: /src\/(order\/(lines|places)|text\/(\w+\/)?places)/ },
             { name: 'operator', test: /src\/(operator\/[^/]+$|text\/(\w+\/)?operator)/ },
             { name: 'staff', test: /src\/(staff\/frame|text\/(\w+\/)?staff)/ },
             {
               // Without the modules that a show's page does not use, since that page has the smallest budget.
               name: 'shared',
-              test: /node_modules\/preact|src\/(api|ui(?!\/(poster|business-day|runtime|deadline|show-facts|signed-in)))\/|src\/text\/(\w+\/)?(ui|problems|language)/,
-              priority: 1,
+              test: /node_modules\/preact|src\/(api|ui(?!\/(poster|business-day|runtime|deadline|show-facts|signed-in|dialog|field|person-fields|hall-attributes|local-film)))\/|src\/text\/(\w+\/)?(ui|problems|language)/,
+              priority: 2,
             },
           ],
         },

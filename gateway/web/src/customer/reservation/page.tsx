@@ -11,12 +11,12 @@ import { guest as guestText } from '../../text/guest.ts';
 import { deadline } from '../../ui/deadline.ts';
 import { FilmPicture } from '../../ui/film-picture.tsx';
 import { useLoad } from '../../ui/hooks.ts';
+import { lazy } from '../../ui/lazy.tsx';
 import { idInAddress, mount, setTitle } from '../../ui/mount.tsx';
 import { ProblemPage } from '../../ui/problem.tsx';
 import { ShowFacts } from '../../ui/show-facts.tsx';
 import { SignedIn } from '../../ui/signed-in.tsx';
 import { clockTime, longDate, setPageCurrency } from '../../ui/time.ts';
-import { FirstPassword } from '../account/first-password.tsx';
 import { useShop } from '../shop/use-shop.ts';
 import { ExchangeNote } from './exchange.tsx';
 import { Held } from './held.tsx';
@@ -26,6 +26,8 @@ import { Over } from './over.tsx';
 import { type Codes, loadCodes, loadReservation, savedTickets, saveTickets } from './saved.ts';
 import { useSaved } from './use-saved.ts';
 import { Tickets } from './tickets.tsx';
+
+const FirstPassword = lazy(async () => (await import('../account/first-password.tsx')).FirstPassword);
 
 /**
  * Mails link to `/account/tickets?reservation=rsv_…`. For guests, who have no password, the link also has a token. New
@@ -97,7 +99,7 @@ function ReservationPage() {
   const pending = data?.pending;
   const { show, status } = reservation;
   const title = pending ? text.titles.pending : text.titles[status];
-  setPageCurrency(reservation.total.currency);
+  setPageCurrency(reservation.total.currency, reservation.show.country);
   setTitle(`${title}: ${show.title}`);
   return (
     <article class="reservation">

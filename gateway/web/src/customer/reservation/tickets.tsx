@@ -10,13 +10,15 @@ import { booking as text } from '../../text/booking.ts';
 import { places } from '../../text/places.ts';
 import { Button } from '../../ui/button.tsx';
 import { useSubmit } from '../../ui/hooks.ts';
+import { lazy } from '../../ui/lazy.tsx';
 import { ProblemNote } from '../../ui/problem.tsx';
 import { calendarFile } from './calendar.ts';
-import { CancelDialog } from './cancel-dialog.tsx';
 import type { ChangeDialog } from './change-dialog.tsx';
 import { useExchange } from './exchange.tsx';
 import { saveFile } from './save-file.ts';
 import type { Codes } from './saved.ts';
+
+const CancelDialog = lazy(async () => (await import('./cancel-dialog.tsx')).CancelDialog);
 
 interface Props {
   reservation: Reservation;

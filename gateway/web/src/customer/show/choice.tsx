@@ -14,11 +14,10 @@ import { useSubmit } from '../../ui/hooks.ts';
 import { ProblemNote } from '../../ui/problem.tsx';
 import { toast } from '../../ui/toast.tsx';
 import { BestSeats } from './best-seats.tsx';
-import { ContactDialog } from './lazy.tsx';
+import { ContactDialog, SeatList } from './lazy.tsx';
 import { Map } from './map.tsx';
 import { Order } from './order.tsx';
 import { reserve } from './reserve.ts';
-import { SeatList } from './seat-list.tsx';
 import { keepSelection, type Selection, startingSelection, usualCategory } from './selection.ts';
 import { type Lost, LostSeats } from './lost-seats.tsx';
 
@@ -43,6 +42,7 @@ export function Choice({ feed, show, pricing, hall, change, closed }: ChoiceProp
   /** False until the first statuses arrive; the map is dimmed meanwhile. */
   const [known, setKnown] = useState(false);
   const [needsContact, setNeedsContact] = useState(false);
+  const [isListOpen, setListOpen] = useState(false);
   const map = useRef<SeatMap | undefined>(undefined);
   const reserving = useRef(false);
   const current = useRef(selection);
@@ -149,7 +149,12 @@ export function Choice({ feed, show, pricing, hall, change, closed }: ChoiceProp
             }}
           />
         )}
-        {!closed && <SeatList hall={hall} chosen={chosen} isFree={isFree} onPick={pick} />}
+        {!closed && (
+          <details class="seat-list" onToggle={event => setListOpen(event.currentTarget.open)}>
+            <summary>{text.list}</summary>
+            {isListOpen && <SeatList hall={hall} chosen={chosen} isFree={isFree} onPick={pick} />}
+          </details>
+        )}
       </div>
       <Map
         show={show}

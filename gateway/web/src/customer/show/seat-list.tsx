@@ -11,40 +11,34 @@ interface Props {
   onPick: (seat: Seat) => void;
 }
 
-/** Seat selection without the map: a row, then its free seats. The list is rendered when it is opened. */
+/** Seat selection without the map: a row, then its free seats. */
 export function SeatList({ hall, chosen, isFree, onPick }: Props) {
-  const [open, setOpen] = useState(false);
   const [row, setRow] = useState(hall.rows[Math.floor(hall.rows.length / 2)]![0]!.row);
   const seats = hall.rows.find(seats => seats[0]!.row === row)!;
   return (
-    <details class="seat-list" onToggle={event => setOpen(event.currentTarget.open)}>
-      <summary>{text.list}</summary>
-      {open && (
-        <>
-          <label>
-            {text.row}{' '}
-            <select value={row} onChange={event => setRow(event.currentTarget.value)}>
-              {hall.rows.map(([first]) => (
-                <option key={first!.row} value={first!.row}>
-                  {first!.row}
-                </option>
-              ))}
-            </select>
-          </label>
-          <ul>
-            {seats
-              .filter(seat => isFree(seat) || chosen.includes(seat))
-              .map(seat => (
-                <li key={seat.name}>
-                  <label>
-                    <input type="checkbox" checked={chosen.includes(seat)} onChange={() => onPick(seat)} />
-                    {seat.name} {seat.type !== 'standard' && <span class="soft">{ui.seatTypes[seat.type]}</span>}
-                  </label>
-                </li>
-              ))}
-          </ul>
-        </>
-      )}
-    </details>
+    <>
+      <label>
+        {text.row}{' '}
+        <select value={row} onChange={event => setRow(event.currentTarget.value)}>
+          {hall.rows.map(([first]) => (
+            <option key={first!.row} value={first!.row}>
+              {first!.row}
+            </option>
+          ))}
+        </select>
+      </label>
+      <ul>
+        {seats
+          .filter(seat => isFree(seat) || chosen.includes(seat))
+          .map(seat => (
+            <li key={seat.name}>
+              <label>
+                <input type="checkbox" checked={chosen.includes(seat)} onChange={() => onPick(seat)} />
+                {seat.name} {seat.type !== 'standard' && <span class="soft">{ui.seatTypes[seat.type]}</span>}
+              </label>
+            </li>
+          ))}
+      </ul>
+    </>
   );
 }
