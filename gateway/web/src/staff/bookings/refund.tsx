@@ -4,7 +4,6 @@ import { once } from '../../api/attempt.ts';
 import { call } from '../../api/client.ts';
 import type { Money, Payment } from '../../api/types.ts';
 import { seatTitle } from '../../order/places.ts';
-import { booking } from '../../text/booking.ts';
 import { bookings as text } from '../../text/bookings.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
