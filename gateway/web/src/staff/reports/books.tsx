@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 
-import { call, download } from '../../api/client.ts';
+import { download } from '../../api/client.ts';
 import type { Cinema, Money, Shift } from '../../api/types.ts';
 import { saveFile } from '../../customer/reservation/save-file.ts';
 import { seatList } from '../../order/places.ts';
