@@ -13,6 +13,7 @@ pub mod texts;
 pub mod tickets;
 pub mod tokens;
 pub mod transport;
+pub mod trial;
 
 use common::config::Secret;
 use lettre::message::Mailbox;

@@ -1,6 +1,6 @@
 import type { Show } from '../../api/types.ts';
 import { browse } from '../../text/browse.ts';
-import { currencyOf } from '../../ui/country.ts';
+import { placeOf } from '../../ui/country.ts';
 import { dotted, showFacts } from '../../ui/show-facts.tsx';
 import { clockTime } from '../../ui/time.ts';
 import { roomOf } from './schedule.ts';
@@ -14,7 +14,7 @@ export const ShowTimes = ({ shows }: { shows: Show[] }) => (
       return (
         <li key={show.id}>
           <a class={`time ${room}`} href={`/shows/${show.id}`}>
-            <strong>{clockTime(show.starts_at_local, currencyOf(show))}</strong>
+            <strong>{clockTime(show.starts_at_local, placeOf(show))}</strong>
             <span>{room === 'plenty' ? show.hall_name : browse.room[room]}</span>
             {version && <span class="version">{version}</span>}
             {show.note && <span class="note">{show.note}</span>}

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { read } from '../../api/client.ts';
 import type { Film, Show } from '../../api/types.ts';
 import { browse } from '../../text/browse.ts';
-import { currencyOf } from '../../ui/country.ts';
+import { placeOf } from '../../ui/country.ts';
 import { Poster } from '../../ui/poster/index.tsx';
 import { clockTime } from '../../ui/time.ts';
 import { filmFacts } from '../browse/film-facts.tsx';
@@ -43,7 +43,7 @@ export function FilmGrid({ films, shows, region }: Props) {
                 <p>{filmFacts({ ...film, release_date: null })}</p>
                 {first && (
                   <p class="from">
-                    {browse.fromTime(clockTime(first.starts_at_local, currencyOf(first)), showsOf.get(film.id)!.length)}
+                    {browse.fromTime(clockTime(first.starts_at_local, placeOf(first)), showsOf.get(film.id)!.length)}
                   </p>
                 )}
               </a>

@@ -2,7 +2,7 @@
 
 import type { Show } from '../../api/types.ts';
 import { browse } from '../../text/browse.ts';
-import { currencyOf } from '../../ui/country.ts';
+import { placeOf } from '../../ui/country.ts';
 import { clockTime } from '../../ui/time.ts';
 import { roomOf } from '../browse/schedule.ts';
 
@@ -25,7 +25,7 @@ export function Sign({ shows }: { shows: Show[] }) {
         {next.map(show => (
           <li key={show.id}>
             <a href={`/shows/${show.id}`}>
-              <time dateTime={show.starts_at}>{clockTime(show.starts_at_local, currencyOf(show))}</time>
+              <time dateTime={show.starts_at}>{clockTime(show.starts_at_local, placeOf(show))}</time>
               <strong>{show.title}</strong>
               <span>{show.cinema_name}</span>
             </a>

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import type { Ownership, Show } from '../../api/types.ts';
 import { operator as text } from '../../text/operator.ts';
 import { Button } from '../../ui/button.tsx';
-import { currencyOf } from '../../ui/country.ts';
+import { placeOf } from '../../ui/country.ts';
 import { useLoad } from '../../ui/hooks.ts';
 import { idInAddress, mount, setTitle } from '../../ui/mount.tsx';
 import { ProblemPage } from '../../ui/problem.tsx';
@@ -43,7 +43,7 @@ function Heading({ show }: { show: Show | undefined }) {
     <header>
       <h1>{show.title}</h1>
       <p class="lead">
-        {show.cinema_name}, {show.hall_name} · {dateAndTime(show.starts_at_local, currencyOf(show))}
+        {show.cinema_name}, {show.hall_name} · {dateAndTime(show.starts_at_local, placeOf(show))}
       </p>
     </header>
   );

@@ -1,6 +1,6 @@
 import type { Show } from '../../api/types.ts';
 import { operator as text } from '../../text/operator.ts';
-import { currencyOf } from '../../ui/country.ts';
+import { placeOf } from '../../ui/country.ts';
 import { clockTime, shortDate } from '../../ui/time.ts';
 import { displayName } from '../ask.ts';
 import type { Owner } from './page.tsx';
@@ -14,8 +14,8 @@ export const Row = ({ show, owner }: { show: Show; owner: Owner | undefined }) =
       </span>
     </td>
     <td>
-      {shortDate(show.starts_at_local, currencyOf(show))}{' '}
-      <span class="time">{clockTime(show.starts_at_local, currencyOf(show))}</span>
+      {shortDate(show.starts_at_local, placeOf(show))}{' '}
+      <span class="time">{clockTime(show.starts_at_local, placeOf(show))}</span>
     </td>
     <td data-name={text.home}>{displayName(show.region)}</td>
     <td data-name={text.owner} class={owner?.isOld ? 'old' : ''}>

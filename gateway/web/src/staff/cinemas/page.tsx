@@ -64,7 +64,7 @@ async function regionOptions(): Promise<Options> {
   return items
     .filter(({ name }) => grants.some(grant => (grant.region ?? name) === name))
     .sort((a, b) => Number(b.name === nearest.region) - Number(a.name === nearest.region))
-    .map(({ name }) => [name, name]);
+    .map(({ name, display_name }) => [name, display_name]);
 }
 
 function NewCinema() {
