@@ -130,6 +130,10 @@ impl Api {
         self.call(Method::PUT, path, Some(body), None).await
     }
 
+    pub async fn patch(&self, path: &str, body: &impl Serialize) -> Result<Value, Failure> {
+        self.call(Method::PATCH, path, Some(body), None).await
+    }
+
     pub async fn delete(&self, path: &str) -> Result<Value, Failure> {
         self.call(Method::DELETE, path, None::<&()>, None).await
     }

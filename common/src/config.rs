@@ -53,7 +53,7 @@ pub fn read<C: Config>(file: Option<&Path>) -> Result<Loaded<C>, ConfigErrors> {
     }
     let loaded: Loaded<C> = figment
         // The clock reads its variable itself.
-        .merge(Env::prefixed("MARQUEE_").ignore(&["clock_offset_secs"]).split("__"))
+        .merge(Env::prefixed("MARQUEE_").ignore(&["clock_offset_secs", "clock_lag_file"]).split("__"))
         .extract()
         // Figment's own message may quote the value, which may be a secret.
         .map_err(|errors| ConfigErrors(errors.into_iter().map(|e| describe(&e)).collect()))?;

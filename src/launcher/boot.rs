@@ -157,7 +157,7 @@ fn launch(inner: &Inner, part: &Part) -> anyhow::Result<Launch> {
         log,
         sigquit_on_launcher_death: false,
         site: inner.site(&part.place),
-        environment: Vec::new(),
+        environment: inner.past.iter().filter_map(|past| past.variable(part.service)).collect(),
     })
 }
 

@@ -28,6 +28,8 @@ pub struct Options {
     pub demo_days: u32,
     /// The demo imports the whole list of films, and not only those that it shows.
     pub demo_catalogue: bool,
+    /// The demo of a new platform has two companies with their shops, an owner, past days, and sales.
+    pub demo_business: bool,
     /// Delete the data of earlier runs first.
     pub reset: bool,
     /// The `marquee` executable.
@@ -72,6 +74,7 @@ impl Default for Options {
             demo: false,
             demo_days: 7,
             demo_catalogue: true,
+            demo_business: true,
             reset: false,
             program: std::env::current_exe().unwrap_or_else(|_| "marquee".into()),
             hold_secs: None,

@@ -15,6 +15,7 @@ use super::control::{self, ControlServer};
 use super::folder::Folder;
 use super::options::Options;
 use super::parts::{Part, Place, Service};
+use super::past::Past;
 use super::ports::Ports;
 use super::progress::Progress;
 use super::run::{self, Run};
@@ -40,6 +41,8 @@ pub(super) struct Inner {
     /// The program of the services that start from now on.
     pub program: Mutex<PathBuf>,
     pub folder: Folder,
+    /// Present if this start creates the demo's past days.
+    pub past: Option<Past>,
     pub users: Users,
     pub ports: Mutex<Ports>,
     pub secrets: Secrets,
@@ -77,6 +80,8 @@ impl Platform {
         let users = Users::find()?;
         let progress = Progress::new(0, options.quiet);
         let folder = Folder::open(&options.data, options.reset, &users, |text| progress.line(text))?;
+        let has_past = options.demo && options.demo_business && prepare::is_new(&folder);
+        let past = has_past.then(|| Past::begin(folder.servers(), crate::seed::PAST_DAYS)).transpose()?;
         let regions = prepare::regions(&folder, &options.regions)?;
         let spare = options.spare_regions.iter().filter(|spare| !regions.contains(spare));
         let all: Vec<RegionName> = regions.iter().chain(spare).cloned().collect();
@@ -91,6 +96,7 @@ impl Platform {
                 regions: Mutex::new(regions),
                 program: Mutex::new(spawner.program().to_path_buf()),
                 folder,
+                past,
                 users,
                 ports: Mutex::new(ports),
                 secrets,
@@ -125,8 +131,9 @@ impl Platform {
         }];
         upgrade::finish(inner, &run).await;
         if inner.options.demo {
+            let (folder, past) = (inner.folder.root(), inner.past.as_ref());
             let accounts =
-                crate::seed::demo(&run, &inner.options, inner.folder.root(), &inner.progress).await?;
+                Box::pin(crate::seed::demo(&run, &inner.options, folder, past, &inner.progress)).await?;
             run.accounts.extend(accounts);
         }
         inner.publish(run)?;

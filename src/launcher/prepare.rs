@@ -12,6 +12,11 @@ use super::users::{Users, is_reachable_by_all_users};
 
 const FILE: &str = "platform.json";
 
+/// Whether no platform has used the folder yet.
+pub fn is_new(folder: &Folder) -> bool {
+    !folder.root().join(FILE).exists()
+}
+
 /// The platform's regions: `wanted`, or those of the folder, or the defaults. Fails if `wanted` differs from the
 /// regions that the folder was created with.
 pub fn regions(folder: &Folder, wanted: &[RegionName]) -> anyhow::Result<Vec<RegionName>> {

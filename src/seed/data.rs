@@ -6,6 +6,8 @@ use common::RegionName;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
+use super::plan::ADVERTISING_MIN;
+
 const CINEMAS: &str = include_str!("../../data/cinemas.json");
 /// 3,201 real films, some with missing or malformed values, as in any real data.
 pub const MOVIES_CSV: &str = include_str!("../../data/movies.csv");
@@ -13,9 +15,33 @@ pub const MOVIES_CSV: &str = include_str!("../../data/movies.csv");
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Demo {
-    /// Titles of the films that are shown.
-    pub films: Vec<String>,
+    /// The films that are shown.
+    pub films: Vec<Film>,
+    /// The first is the one that every platform has.
+    pub companies: Vec<Company>,
     pub cinemas: Vec<Cinema>,
+}
+
+/// What the list of films does not say about a film.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Film {
+    pub title: String,
+    pub imdb: String,
+    /// The age rating in Germany.
+    pub fsk: u8,
+    pub title_de: Option<String>,
+    pub title_fr: Option<String>,
+    /// Those of its shows in a cinema's first hall.
+    #[serde(default)]
+    pub attributes: Vec<String>,
+}
+
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Company {
+    pub name: String,
+    pub colour: String,
 }
 
 #[derive(Clone, Debug, Deserialize)]
@@ -24,7 +50,14 @@ pub struct Cinema {
     /// Preferred region; used if the platform has a region with this name.
     pub region: String,
     pub name: String,
-    pub address: String,
+    /// The position in [`Demo::companies`].
+    #[serde(default)]
+    pub company: usize,
+    pub postal_address: Value,
+    pub country: String,
+    pub week_starts_on: u8,
+    /// The language of the subtitles; all films are in English.
+    pub subtitles: Option<String>,
     pub latitude: f64,
     pub longitude: f64,
     pub time_zone: String,
@@ -68,6 +101,8 @@ pub struct Hall {
     pub grid: Option<Value>,
     #[serde(default)]
     pub rows: Vec<Row>,
+    #[serde(default)]
+    pub free_seating: bool,
 }
 
 /// One row of an irregular hall.
@@ -87,17 +122,48 @@ pub fn demo() -> Demo {
 }
 
 /// A CSV file with the header and the rows of these films only.
-pub fn films_csv(titles: &[String]) -> anyhow::Result<Vec<u8>> {
+pub fn films_csv(films: &[Film]) -> anyhow::Result<Vec<u8>> {
     let mut reader = csv::Reader::from_reader(MOVIES_CSV.as_bytes());
     let mut writer = csv::Writer::from_writer(Vec::new());
     writer.write_record(reader.headers()?)?;
     for record in reader.records() {
         let record = record?;
-        if titles.iter().any(|title| record.get(0) == Some(title.as_str())) {
+        if films.iter().any(|film| record.get(0) == Some(film.title.as_str())) {
             writer.write_record(&record)?;
         }
     }
     writer.into_inner().map_err(|e| anyhow::anyhow!("{}", e.error()))
+}
+
+impl Film {
+    /// As a patch of the API's film.
+    pub fn facts(&self) -> Value {
+        // Children from six may see a film that is rated 12 with a parent.
+        let accompanied_from = (self.fsk == 12).then_some(6);
+        let label = format!("FSK {}", self.fsk);
+        let age_rating = json!({"label": label, "min_age": self.fsk, "accompanied_from": accompanied_from});
+        let mut localized = vec![json!({"country": "DE", "title": self.title_de, "age_rating": age_rating})];
+        localized.extend(self.title_fr.iter().map(|title| json!({"country": "FR", "title": title})));
+        json!({"external_ids": {"imdb": self.imdb}, "localized": localized})
+    }
+}
+
+impl Company {
+    pub fn shop(&self) -> Value {
+        let text = |subject: &str| {
+            format!(
+                "{} exists only in the demo of Marquee.\n\nA real cinema states {subject} here.",
+                self.name
+            )
+        };
+        json!({
+            "name": self.name,
+            "colour": self.colour,
+            "terms": text("its terms of sale"),
+            "privacy": text("how it treats personal data"),
+            "imprint": text("who is responsible for its shop"),
+        })
+    }
 }
 
 impl Cinema {
@@ -110,6 +176,7 @@ impl Cinema {
         json!({
             "currency": self.currency,
             "rules": [
+                {"name": "3D", "attributes": ["3d"], "prices": self.prices.table(true)},
                 {"name": "Evening", "times": {"from": "17:00", "until": "06:00"}, "prices": self.prices.table(true)},
                 {"name": "Daytime", "prices": self.prices.table(false)},
             ],
@@ -124,8 +191,13 @@ impl Cinema {
 
     pub fn body(&self) -> Value {
         json!({
-            "name": self.name, "address": self.address, "latitude": self.latitude,
-            "longitude": self.longitude, "time_zone": self.time_zone, "currency": self.currency,
+            "name": self.name, "postal_address": self.postal_address, "country": self.country,
+            "latitude": self.latitude, "longitude": self.longitude, "time_zone": self.time_zone,
+            "currency": self.currency, "week_starts_on": self.week_starts_on,
+            "show_defaults": {
+                "advertising_min": ADVERTISING_MIN, "audio_language": "en", "subtitle_language": self.subtitles,
+                "max_seats_per_customer": 10, "re_entry": true,
+            },
         })
     }
 }
@@ -155,11 +227,14 @@ impl Prices {
 
 impl Hall {
     pub fn body(&self) -> Value {
-        if let Some(grid) = &self.grid {
-            return json!({"name": self.name, "grid": grid});
+        let attributes = ["step_free", "hearing_loop"];
+        let mut body =
+            json!({"name": self.name, "free_seating": self.free_seating, "attributes": attributes});
+        match &self.grid {
+            Some(grid) => body["grid"] = grid.clone(),
+            None => body["rows"] = self.rows.iter().map(Row::body).collect(),
         }
-        let rows: Vec<Value> = self.rows.iter().map(Row::body).collect();
-        json!({"name": self.name, "rows": rows})
+        body
     }
 }
 
@@ -251,6 +326,7 @@ mod tests {
         assert_eq!(demo.cinemas.len(), 9);
         for cinema in &demo.cinemas {
             assert!((2..=4).contains(&cinema.halls.len()), "{}", cinema.name);
+            assert!(cinema.company < demo.companies.len(), "{}", cinema.name);
             assert!(jiff::tz::TimeZone::get(&cinema.time_zone).is_ok(), "{}", cinema.time_zone);
             assert!(cinema.currency.parse::<common::Currency>().is_ok(), "{}", cinema.currency);
             assert_eq!(cinema.prices.table(true).len(), 15);
@@ -262,7 +338,7 @@ mod tests {
             }
         }
         let rows = String::from_utf8(films_csv(&demo.films).unwrap()).unwrap();
-        for film in &demo.films {
+        for Film { title: film, .. } in &demo.films {
             assert!(
                 rows.lines().any(|row| row.starts_with(&format!("{film},"))),
                 "{film} is not in movies.csv"

@@ -7,6 +7,10 @@ use jiff::civil::{Date, Time, Weekday};
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp, ToSpan};
 
+/// The advertising before every film.
+pub const ADVERTISING_MIN: i64 = 15;
+/// A film of more than three hours has an interval of this length.
+const INTERVAL_MIN: i64 = 10;
 /// Minutes between two shows in one hall; a little more than the service requires.
 const TURNAROUND_MIN: i64 = 25;
 /// Shows start at multiples of this many minutes.
@@ -15,8 +19,8 @@ const GRID_MIN: i64 = 5;
 const MAX_DELAY_MIN: i64 = 75;
 
 /// Preferred start times of the shows of a day, in minutes after midnight.
-const WEEKDAY_SLOTS_MIN: [i64; 3] = [15 * 60, 17 * 60 + 45, 20 * 60 + 30];
-const WEEKEND_SLOTS_MIN: [i64; 4] = [11 * 60, 14 * 60, 17 * 60, 20 * 60];
+const WEEKDAY_SLOTS_MIN: [i64; 3] = [14 * 60 + 15, 17 * 60 + 15, 20 * 60 + 15];
+const WEEKEND_SLOTS_MIN: [i64; 4] = [10 * 60 + 45, 13 * 60 + 45, 17 * 60, 20 * 60];
 /// An additional slot on Fridays and Saturdays. Most of these shows end after midnight, and a few start after it.
 const LATE_SLOT_MIN: i64 = 23 * 60 + 15;
 
@@ -24,11 +28,22 @@ const LATE_SLOT_MIN: i64 = 23 * 60 + 15;
 pub struct Film {
     pub id: String,
     pub runtime_min: i64,
+    pub attributes: Vec<String>,
+}
+
+impl Film {
+    pub fn interval_min(&self) -> i64 {
+        if self.runtime_min > 180 { INTERVAL_MIN } else { 0 }
+    }
+
+    fn show_min(&self) -> i64 {
+        ADVERTISING_MIN + self.runtime_min + self.interval_min()
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PlannedShow {
-    pub movie_id: String,
+    pub film: Film,
     pub starts_at: Timestamp,
     pub ends_at: Timestamp,
 }
@@ -61,11 +76,11 @@ pub fn plan_day(hall: usize, date: Date, zone: &TimeZone, films: &[Film]) -> Vec
             continue;
         }
         let Some(starts_at) = timestamp(date, start_min, zone) else { continue };
-        free_from_min = start_min + film.runtime_min + TURNAROUND_MIN;
+        free_from_min = start_min + film.show_min() + TURNAROUND_MIN;
         planned.push(PlannedShow {
-            movie_id: film.id.clone(),
+            film: film.clone(),
             starts_at,
-            ends_at: starts_at + SignedDuration::from_mins(film.runtime_min),
+            ends_at: starts_at + SignedDuration::from_mins(film.show_min()),
         });
     }
     planned
@@ -98,7 +113,11 @@ mod tests {
         [97, 102, 111, 116, 126, 139, 152, 178, 187, 201]
             .iter()
             .enumerate()
-            .map(|(i, runtime_min)| Film { id: format!("mov_{i}"), runtime_min: *runtime_min })
+            .map(|(i, runtime_min)| Film {
+                id: format!("mov_{i}"),
+                runtime_min: *runtime_min,
+                attributes: Vec::new(),
+            })
             .collect()
     }
 
@@ -135,7 +154,7 @@ mod tests {
                 for show in shows {
                     let local = show.ends_at.to_zoned(zone.clone());
                     past_midnight += u32::from(local.date() > *day_of);
-                    shown.insert(show.movie_id);
+                    shown.insert(show.film.id);
                 }
             }
         }

@@ -46,7 +46,12 @@ pub async fn with_the_launcher(folder: &Path) {
     drop(old);
 
     // The demo's price cards need version 2.
-    let demo = Options { demo_days: 0, demo_catalogue: false, ..crate::options(&["eu"], folder, true, None) };
+    let demo = Options {
+        demo_days: 0,
+        demo_catalogue: false,
+        demo_business: false,
+        ..crate::options(&["eu"], folder, true, None)
+    };
     let world = crate::start(demo, crate::seed()).await;
     sale.assert_upgraded(&world, &world.staff("admin", None).await).await;
     crate::stop(&world).await;

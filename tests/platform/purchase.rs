@@ -171,7 +171,8 @@ async fn finds_a_show_of_eu(world: &World, movie: &Value) -> String {
     let response = us.get(&path).header("x-region", "eu").await;
     assert_eq!(response.header("x-region"), "eu", "{response}");
     let shows = list(&response.ok(200), "items");
-    let show = text(shows.first().expect("the film has a show in eu"), "id");
+    let numbered = shows.iter().find(|show| show["free_seating"] != true);
+    let show = text(numbered.expect("the film has a show with numbered seats in eu"), "id");
     let path = format!("/v1/shows/{show}");
     // With `no-cache` the owner responds with confirmed, current data.
     let owners = us.get(&path).header("cache-control", "no-cache").await;

@@ -67,7 +67,7 @@ impl TokenVerifier {
         if claims.exp <= expiry_time {
             return Err(TokenError::Expired);
         }
-        if claims.nbf > crate::clock::now().as_second() {
+        if claims.nbf > crate::clock::present().as_second() {
             return Err(TokenError::Invalid);
         }
         let claims = Arc::new(claims);
@@ -85,7 +85,7 @@ impl TokenVerifier {
                 None => (tokens.older.get(fingerprint)?.clone(), true),
             }
         };
-        if claims.exp <= expiry_time || claims.nbf > crate::clock::now().as_second() {
+        if claims.exp <= expiry_time || claims.nbf > crate::clock::present().as_second() {
             return None;
         }
         if was_older {
