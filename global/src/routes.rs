@@ -84,7 +84,7 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/policies", Role("policy", "read")),
     ("POST", "/v1/policies", Role("policy", "write")),
     ("DELETE", "/v1/policies", Role("policy", "write")),
-    ("GET", "/v1/audit", RoleInBody("audit", "read")),
+    ("GET", "/v1/audit", EitherRoleInBody(["audit", "cinema_audit"], "read")),
     ("POST", "/v1/movies", EitherRoleInBody(["movie", "show"], "write")),
     ("POST", "/v1/movies/import", EitherRoleInBody(["movie", "show"], "write")),
     ("PATCH", "/v1/movies/{id}", EitherRoleInBody(["movie", "show"], "write")),

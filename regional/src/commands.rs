@@ -23,6 +23,7 @@ const REPLAYED: HeaderName = HeaderName::from_static("idempotent-replayed");
 
 /// The origin of a request, recorded for later steps and for the audit log: its `traceparent`, and the client's
 /// address as the gateway reports it. An extractor that never fails.
+#[derive(Clone)]
 pub struct RequestOrigin {
     pub trace: Option<String>,
     pub address: Option<IpAddr>,

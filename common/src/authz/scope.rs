@@ -16,7 +16,7 @@ const PERSONAL: Right = ("reservation", "create");
 
 /// The rights on what belongs to one cinema.
 pub const CINEMA_RIGHTS: &[Right] = &[
-    ("audit", "read"),
+    ("cinema_audit", "read"),
     ("check_in", "create"),
     ("cinema", "write"),
     ("gift_code", "block"),

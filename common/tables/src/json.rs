@@ -13,6 +13,7 @@ use types::Problem;
 use crate::{Cell, MAX_COLUMNS, Record, Records, Refusal, unreadable};
 
 /// Parsing takes many times the memory of the text.
+const MAX_KEY_BYTES: usize = 200;
 const MAX_ENTRY_BYTES: usize = 256 * 1024;
 const MAX_WRAPPED_BYTES: usize = crate::MAX_FILE_BYTES;
 const MAX_ENTRIES: usize = 2_000_000;
@@ -133,6 +134,10 @@ fn members(entry: &[u8]) -> Result<BTreeMap<String, Cell>, String> {
     };
     let mut cells = BTreeMap::new();
     for (name, value) in object {
+        // The keys within it each get a copy.
+        if name.len() > MAX_KEY_BYTES {
+            return Err(format!("has a key of more than {MAX_KEY_BYTES} bytes"));
+        }
         match value {
             Value::Object(inner) if !inner.contains_key("name") => {
                 cells.extend(inner.into_iter().map(|(part, value)| (format!("{name}.{part}"), cell(value))));

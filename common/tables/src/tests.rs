@@ -266,7 +266,15 @@ fn a_small_workbook_cannot_take_much_memory() {
         r#"<table:table-row table:number-rows-repeated="90000"><table:table-cell office:value-type="float" office:value="1"
            table:number-columns-repeated="1000"/></table:table-row>"#,
     );
-    for file in [repeated_text, repeated_cell] {
+    let hiding = |inside: &str| {
+        ods(&format!(
+            r#"<table:table-row><table:table-cell office:value-type="string" table:number-columns-repeated="16384">{inside}
+               <text:p>{}</text:p></table:table-cell></table:table-row>"#,
+            "x".repeat(10_000)
+        ))
+    };
+    let hidden = ["<?x </table:table-row> ?>", "<table:table-cell/>", "</table:table-row>"].map(hiding);
+    for file in [repeated_text, repeated_cell].into_iter().chain(hidden) {
         let problem = read(&file, FIELDS, 100, &Options::default()).err().unwrap();
         assert!(problem.detail.contains("when it is unpacked"), "{}", problem.detail);
     }
@@ -274,4 +282,10 @@ fn a_small_workbook_cannot_take_much_memory() {
     for file in [cut, zipped(&[("a.txt", "")]), b"\xd0\xcf\x11\xe0".to_vec()] {
         assert_eq!(with(file, &Options::default()).err(), Some("unreadable-file"));
     }
+}
+
+#[test]
+fn an_entry_with_a_long_key_is_refused() {
+    let file = format!(r#"[{{"name":"A"}},{{"name":"B","{}":{{"b":1}}}}]"#, "a".repeat(201));
+    assert_eq!(rows(&table(file))[1], "malformed-json");
 }

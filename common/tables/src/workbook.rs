@@ -6,6 +6,7 @@
 use std::io::{Cursor, Read};
 
 use calamine::{Data, Ods, Reader, SheetType, SheetVisible, Xlsx};
+use quick_xml::events::{BytesStart, Event};
 use types::Problem;
 
 use crate::{Cell, MAX_COLUMNS, Record, unreadable};
@@ -71,44 +72,58 @@ fn measure(file: &[u8]) -> Result<bool, Problem> {
 }
 
 /// An upper bound for the memory of an OpenDocument's cells, which calamine expands at once. `None` if the XML is
-/// written so that a count could hide from this scan.
+/// damaged, or nested so that a count could hide. It uses calamine's parser, so that both see the same elements.
 fn ods_bytes(xml: &str) -> Option<usize> {
-    let count = |tag: &str, attribute: &str| {
-        tag.split(attribute).skip(1).try_fold(1_usize, |most, rest| {
-            Some(most.max(rest.strip_prefix("=\"")?.split('"').next()?.parse::<u32>().ok()? as usize))
-        })
-    };
+    let mut reader = quick_xml::Reader::from_str(xml);
+    reader.config_mut().expand_empty_elements = true;
     // Empty cells and rows count only once something follows them.
-    let (mut height, mut width, mut rows_since, mut columns, mut bytes) =
-        (0_usize, 0_usize, 0_usize, 0_usize, 0_usize);
-    let (mut row_repeats, mut cell_repeats, mut depth) = (1, 0, 0_usize);
-    for piece in xml.split('<') {
-        let name = piece.split([' ', '\t', '\r', '\n', '>']).next()?;
-        let is_closed = piece.trim_end().ends_with("/>");
-        match name.strip_suffix('/').unwrap_or(name) {
-            name if name.starts_with('!') => return None,
-            "table:table" if depth == 0 => rows_since = 0,
-            "table:table-row" if depth > 0 => return None,
-            "table:table-row" => {
-                (row_repeats, columns, cell_repeats) = (count(piece, "table:number-rows-repeated")?, 0, 0);
-                rows_since += row_repeats;
-                depth = usize::from(!is_closed);
+    let [mut height, mut width, mut rows_since, mut columns, mut bytes] = [0_usize; 5];
+    // How often the row and the cell that are open are repeated.
+    let (mut row, mut cell) = (None, None);
+    loop {
+        let before = reader.buffer_position();
+        let event = reader.read_event().ok()?;
+        let mut size = usize::try_from(reader.buffer_position() - before).ok()?;
+        match &event {
+            Event::Eof => {
+                return Some(bytes.saturating_add(height.saturating_mul(width).saturating_mul(CELL_BYTES)));
             }
-            "/table:table-row" => (depth, cell_repeats) = (0, 0),
-            "table:table-cell" | "table:covered-table-cell" => {
-                cell_repeats = count(piece, "table:number-columns-repeated")?;
-                columns += cell_repeats;
-                if !piece.contains("office:") && !piece.contains("formula") {
-                    continue;
+            Event::Start(tag) => match tag.name().0 {
+                "table:table" if row.is_none() => rows_since = 0,
+                "table:table-row" if row.is_none() => {
+                    (row, columns) = (Some(count(tag, "table:number-rows-repeated")?), 0);
+                    rows_since += row?;
                 }
-                (height, rows_since, width) = (height + rows_since, 0, width.max(columns));
-            }
+                "table:table-cell" | "table:covered-table-cell" if cell.is_none() => {
+                    cell = Some(count(tag, "table:number-columns-repeated")?);
+                    columns += cell?;
+                    let attributes = tag.attributes_raw();
+                    if !attributes.contains("office:") && !attributes.contains("formula") {
+                        continue;
+                    }
+                    (height, rows_since, width) = (height + rows_since, 0, width.max(columns));
+                }
+                "table:table-row" | "table:table-cell" | "table:covered-table-cell" => return None,
+                "text:s" => size += count(tag, "text:c")?,
+                _ => {}
+            },
+            Event::End(tag) => match tag.name().0 {
+                "table:table-row" => row = None,
+                "table:table-cell" | "table:covered-table-cell" => cell = None,
+                _ => {}
+            },
             _ => {}
         }
-        let size = piece.len() + if name == "text:s" { count(piece, "text:c")? } else { 0 };
-        bytes = bytes.saturating_add(size.saturating_mul(cell_repeats).saturating_mul(row_repeats));
+        bytes = bytes.saturating_add(size.saturating_mul(cell.unwrap_or(0)).saturating_mul(row.unwrap_or(1)));
     }
-    Some(bytes.saturating_add(height.saturating_mul(width).saturating_mul(CELL_BYTES)))
+}
+
+/// The number in an attribute, at least 1.
+fn count(tag: &BytesStart<'_>, attribute: &str) -> Option<usize> {
+    tag.attributes().try_fold(1, |most, found| match found.ok()? {
+        found if found.key.0 == attribute => Some(most.max(found.value.parse::<u32>().ok()? as usize)),
+        _ => Some(most),
+    })
 }
 
 fn visible(sheets: &[calamine::Sheet]) -> Vec<String> {

@@ -1,6 +1,6 @@
 //! Which lines of the audit log a caller may read.
 //!
-//! Invariant: without the right for the whole platform, a caller reads only lines that have a row in `audit_places`. Those
+//! Invariant: without `audit:read`, a caller reads only lines that have a row in `audit_places`. Those
 //! about accounts, the policy and the registry have none.
 
 use common::authz::{Authorized, Place};
@@ -32,10 +32,13 @@ pub fn of(caller: &Authorized, regions: &[RegionName]) -> Vec<Reach> {
         let may = |region: Option<&RegionName>, resource: &str| {
             caller.may_at(&Place { region: region.cloned(), company, cinema }, resource, "read")
         };
-        let homes: Vec<Vec<u8>> =
-            regions.iter().filter(|home| may(Some(home), "audit")).map(|home| home.tag().to_vec()).collect();
+        let homes: Vec<Vec<u8>> = regions
+            .iter()
+            .filter(|home| may(Some(home), "cinema_audit"))
+            .map(|home| home.tag().to_vec())
+            .collect();
         let has_company_lines =
-            company.is_some() && cinema.is_none() && may(None, "audit") && may(None, "team");
+            company.is_some() && cinema.is_none() && may(None, "cinema_audit") && may(None, "team");
         let has_any = has_company_lines || !homes.is_empty();
         let reach = Reach::Places { company, cinema, homes, has_company_lines };
         if has_any && !reaches.contains(&reach) {

@@ -128,6 +128,12 @@ pub async fn import(
     let owner = owners::of_new(&app, &authorized, of_films.company_id)?;
     let (place, mut options): (_, Options) = (of_films.place()?, part_of_query(&query, false).await?);
     options.charset = options.charset.or(charset(request.headers())?);
+    // Programs for releases 1 and 2 send no query, name a format, and cannot answer. They mean ages by whole numbers.
+    if query.is_empty()
+        && request.headers().get(header::CONTENT_TYPE).is_some_and(|kind| kind != "application/octet-stream")
+    {
+        options.answers = Some("rating-column:age".into());
+    }
     let keeps_details = {
         let db = app.db().await?;
         if let Some(company) = owner {

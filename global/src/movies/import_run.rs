@@ -70,6 +70,8 @@ impl<'a> Stored<'a> {
     }
 }
 
+const MAX_NAMESAKES: usize = 100;
+
 impl Run {
     #[allow(clippy::result_large_err, reason = "it is a line of the report, and no error that is passed up")]
     pub async fn apply(&mut self, app: &App, actor: UserId, address: &str, chunk: Chunk) -> Result<()> {
@@ -89,6 +91,9 @@ impl Run {
         if let Some(company) = self.owner {
             writes.room = MAX_OWN_FILMS.saturating_sub(store::count_of(&tx, company).await? + self.unwritten);
         }
+        let line =
+            |row: &std::result::Result<Film, RowReport>| row.as_ref().map_or_else(|r| r.line, |f| f.line);
+        let lines = (chunk.first().map(line), chunk.last().map(line));
         for row in chunk {
             let row = row.and_then(|film| {
                 let (line, title) = (film.line, film.facts.title.clone());
@@ -116,9 +121,7 @@ impl Run {
             action: "movie.import",
             target: "movies".into(),
             before: None,
-            after: Some(
-                json!({ "created": created.len(), "updated": updated.len(), "rows": self.report.total }),
-            ),
+            after: Some(json!({ "created": created.len(), "updated": updated.len(), "lines": lines })),
             address,
         };
         owners::audit(&tx, self.owner, entry).await?;
@@ -137,6 +140,11 @@ impl Run {
         let mut namesake = None;
         for owner in self.owner.map(Some).into_iter().chain([None]) {
             let related = stored.related(&film.facts, owner);
+            // Each row is compared with all of them, under the lock of the feed.
+            if self.owner.is_some() && related.len() > MAX_NAMESAKES {
+                let why = format!("more than {MAX_NAMESAKES} films have this title or id");
+                return Err(Refusal::new("too-many-films", why));
+            }
             let is_taken = |movie: &Movie| {
                 self.taken.contains(&movie.id) || self.list.names(&movie.title, movie.release_date)
             };

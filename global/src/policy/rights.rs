@@ -16,6 +16,7 @@ pub const PERMISSIONS: &[(&str, &[&str])] = &[
     ("audit", &["read"]),
     ("check_in", &["create"]),
     ("cinema", &["write"]),
+    ("cinema_audit", &["read"]),
     ("cluster", &["read"]),
     ("company", &["read", "create", "write"]),
     ("gift_code", &["read", "issue", "block"]),

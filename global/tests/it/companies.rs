@@ -256,6 +256,8 @@ async fn an_owner_manages_the_team_and_reaches_nothing_else() {
     {
         let expected = match (*method, *route) {
             ("GET", "/v1/companies" | "/v1/audit") => continue,
+            // An owner keeps the company's own films; the tests of films check whose.
+            (_, route) if route.starts_with("/v1/movies") => continue,
             ("GET", "/v1/companies/{id}") => 404,
             _ => 403,
         };

@@ -9,7 +9,7 @@ use crate::support::{Service, config, start};
 const OF_RELEASE_1: &str = "
 DELETE FROM known_default_rules;
 DELETE FROM casbin_rules WHERE v0 IN ('partner', 'owner') OR v3 = 'correct'
-    OR v2 IN ('price_card', 'gift_code', 'report', 'voter', 'audit', 'company')";
+    OR v2 IN ('price_card', 'gift_code', 'report', 'voter', 'cinema_audit', 'company')";
 
 fn rule(role: &str, resource: &str, action: &str) -> Value {
     json!({"role": role, "region": "*", "resource": resource, "action": action})

@@ -194,6 +194,14 @@ async fn a_film_is_created_changed_and_deleted() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_program_that_cannot_answer_questions_means_an_age_by_a_whole_number() {
+    let (_postgres, s) = start().await;
+    let (root, file) = (s.token("root").await, "title,rating\nThe Long Lake,7\n");
+    assert_eq!(counts(&import_with(&s, &root, "", file).await), [1, 0, 0, 0, 1]);
+    assert_eq!(counts(&import(&s, &root, "text/csv", file).await), [1, 1, 0, 0, 0]);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_company_keeps_films_of_its_own() {
     let (_postgres, s) = start().await;
     let root = s.token("root").await;

@@ -127,7 +127,7 @@ fn read_all(
     report: &mut Report,
 ) -> (Vec<RowReport>, Vec<(usize, ListedCard)>) {
     let pins = || rows.iter().filter_map(|row| row.code("pin").ok().flatten()).filter(|pin| is_number(pin));
-    let pin_digits = pins().map(str::len).max().unwrap_or(0);
+    let pin_digits = usual_digits(&pins().collect::<Vec<_>>());
     if pins().any(|pin| pin.len() < pin_digits) {
         report.warn(format!(
             "PINs of fewer than {pin_digits} digits get back the leading zeros that spreadsheets drop"
@@ -157,6 +157,16 @@ fn read_all(
     (results, cards)
 }
 
+/// The length to which PINs are filled with zeros: that of most. 0 if the file has kept its leading zeros.
+fn usual_digits(pins: &[&str]) -> usize {
+    if pins.iter().any(|pin| pin.len() > 1 && pin.starts_with('0')) {
+        return 0;
+    }
+    let mut counts = std::collections::BTreeMap::<usize, usize>::new();
+    pins.iter().for_each(|pin| *counts.entry(pin.len()).or_default() += 1);
+    counts.into_iter().max_by_key(|&(digits, count)| (count, digits)).map_or(0, |(digits, _)| digits)
+}
+
 fn is_number(text: &str) -> bool {
     text.bytes().all(|byte| byte.is_ascii_digit())
 }
@@ -181,7 +191,7 @@ fn read(
     let code = OldCode::parse(written).ok_or_else(invalid)?;
     let typed = match row.code("pin")? {
         Some(pin) if is_number(pin) => {
-            OldCode::parse(&format!("{written}{}{pin}", "0".repeat(pin_digits - pin.len())))
+            OldCode::parse(&format!("{written}{}{pin}", "0".repeat(pin_digits.saturating_sub(pin.len()))))
         }
         Some(pin) => OldCode::parse(&format!("{written}{pin}")),
         None => Some(code.clone()),
@@ -285,4 +295,15 @@ fn tell(result: &mut RowReport, card: &ListedCard, compared: Option<CardImport>,
         ),
     };
     left_out.mark(result);
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn one_long_pin_changes_no_other() {
+        assert_eq!(usual_digits(&["8352", "1177", "815", "123456"]), 4);
+        assert_eq!(usual_digits(&["815", "0815", "123456", "654321"]), 0);
+    }
 }

@@ -156,6 +156,9 @@ async fn imported_tickets_admit_by_their_barcodes_and_appear_in_no_takings() {
     assert_eq!(outcomes(&done), outcomes(&preview));
     assert_eq!(outcomes(&done)[..3], ["created", "created", "seat-taken"], "{done}");
     assert_eq!(outcomes(&done)[4..], ["unknown-seat", "unknown-show"]);
+    let old_hall = format!("barcode,start,hall,film,seat\n1,{day} 20:00,Hall 2,Paper Moons,A4\n");
+    let refused = house.import("tickets", &old_hall).await["rows"][0].take();
+    assert!(refused["reason"].as_str().unwrap().ends_with("Hall 1; correct the hall"), "{refused}");
     assert_eq!((&done["rows"][3]["outcome"], sold().await), (&json!("rejected"), json!(3)));
 
     let door = house.office.sign_in("employee");
@@ -173,6 +176,10 @@ async fn imported_tickets_admit_by_their_barcodes_and_appear_in_no_takings() {
     ] {
         assert_eq!(scan(ticket, nonce).await, result, "{ticket}");
     }
+    house.import("tickets", &format!("barcode,start,seat\nPAIR,{day} 20:00,\"B3, B4\"\n")).await;
+    let mut at_once = <[String; 2]>::from(tokio::join!(scan("PAIR", "x"), scan("PAIR", "y")));
+    at_once.sort();
+    assert_eq!(at_once, ["B3", "B4"]);
     let list = format!("/v1/shows/{show}/reservations");
     wait_until("the door's list has the barcode", async || {
         let listed = door.get(&list).await.body;

@@ -196,8 +196,16 @@ fn read(
     let seats = seats(row)?;
     let (starts_at, hall) = (schedule.starts_at(row, report), schedule.hall(row, report));
     let (starts_at, hall) = (starts_at?, hall?);
-    let there = schedule.shows_at(starts_at).iter().filter(|show| hall.is_none_or(|hall| show.hall == hall));
-    let show = match the_show(there.collect(), row) {
+    let (there, elsewhere): (Vec<_>, Vec<_>) =
+        schedule.shows_at(starts_at).iter().partition(|show| hall.is_none_or(|hall| show.hall == hall));
+    // After a move, the row's hall has no show, or that of another film.
+    let moved = elsewhere.iter().find(|show| !show.is_canceled && is_named(show, row));
+    if let Some(moved) = moved.filter(|_| !there.iter().any(|show| is_named(show, row))) {
+        let reason =
+            format!("this film is shown at {}; correct the hall", schedule.describe(starts_at, moved.hall));
+        return Err(LeftOut::refused("unknown-show", reason));
+    }
+    let show = match the_show(there, row) {
         Err(_) if starts_at < clock::now() - SignedDuration::from_hours(4) => None,
         Err(None) => {
             let place =

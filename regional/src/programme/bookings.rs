@@ -136,7 +136,10 @@ pub(super) async fn book(app: &App, claims: &[Claim]) -> Result<Vec<(Entry, Occu
 pub(super) async fn settle(app: &App, done: &[Claim], undone: &[Claim]) {
     let all = [done, undone].concat();
     let mut places = wanted(done);
-    places.extend(undone.iter().filter_map(|claim| Some((claim.show, claim.leaves?))));
+    // An entry that is done may have taken a part of such a place.
+    let old = undone.iter().filter_map(|claim| Some((claim.show, claim.leaves?)));
+    let kept: Vec<Booking> = old.flat_map(|old| remains(old, &places)).collect();
+    places.extend(kept);
     // Other bookings of these shows belong to somebody else's change.
     let both = |claim: &Claim| [claim.leaves, claim.takes].map(|place| Some((claim.show, place?)));
     let own: Vec<Booking> = all.iter().flat_map(both).flatten().collect();

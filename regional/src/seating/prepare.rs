@@ -100,6 +100,8 @@ pub(super) async fn validate(
     (changed.format, changed.details) = also.details.applied_to(facts);
     changed.starts_at = after.from;
     also.card_prices = card_prices(app, &changed, &rows).await?;
+    // The booking is for this start and length.
+    also.if_revision.get_or_insert(show.revision);
     let HallForShow { hall_id: id, hall_name: name, layout_version, .. } = hall;
     let hall = ShowHall { id, name, layout_version, free_seating };
     let change = ChangeHall { hall, rows, cancel: request.cancel.clone(), also, chance: rand::random() };

@@ -89,11 +89,14 @@ SELECT id, hall_id, tstzrange(starts_at, until)
  WHERE until > starts_at AND NOT EXISTS (SELECT FROM hall_bookings b WHERE b.show_id = s.id)
     ON CONFLICT DO NOTHING";
 
-/// Bookings of shows that were changed or canceled. Younger ones may belong to a change that is under way.
+/// Bookings of shows that were changed or canceled. Younger ones may belong to a change that is under way. A later part
+/// of a show's time stays: after an interrupted publication it can be all that the show has.
 const OUTDATED_BOOKINGS: &str = "
 DELETE FROM hall_bookings b USING shows s
  WHERE s.id = b.show_id AND (s.status = 'canceled' OR b.created_at < now() - interval '10 minutes'
-   AND (lower(b.during) <> s.starts_at OR b.hall_id <> s.hall_id OR EXISTS (
+   AND (b.hall_id <> s.hall_id
+        OR lower(b.during) <> s.starts_at AND NOT b.during <@ tstzrange(s.starts_at, show_hall_free_at(s.ends_at, s.view))
+        OR EXISTS (
         SELECT FROM hall_bookings o
          WHERE o.show_id = s.id AND o.hall_id = s.hall_id AND lower(o.during) = s.starts_at
            AND upper(o.during) > upper(b.during) AND o.created_at < now() - interval '10 minutes')))";

@@ -124,7 +124,12 @@ pub(super) async fn validate(app: &App, show: &Show, patch: &ShowPatch) -> Resul
     (facts.format, facts.details) = command.details.applied_to(&facts);
     let runtime_min = command.own_runtime_min.or(command.film.as_ref().map(|film| film.runtime_min));
     (facts.starts_at, facts.runtime_min) = (starts_at, runtime_min.unwrap_or(facts.runtime_min));
-    Ok(PreparedChange { command, before: Occupancy::of(show), after: Occupancy::of_new(&facts) })
+    let (before, after) = (Occupancy::of(show), Occupancy::of_new(&facts));
+    if after != before {
+        // Together with another change of hall, start or length, the show would take a place that nobody has booked.
+        command.if_revision.get_or_insert(show.revision);
+    }
+    Ok(PreparedChange { command, before, after })
 }
 
 /// The requested change, or every invalid field.

@@ -286,12 +286,18 @@ async fn record_scan(
             Command::UndoScan(UndoScan { ticket, nonce, reason })
         }
     };
-    let caller = CallerContext::new(authorized, origin, true);
+    let caller = CallerContext::new(authorized, origin.clone(), true);
     let request = caller.request(command, None, "", &())?;
     let (handle, answer) = app.engine.leaders.execute(show, request).await?;
     let repeated = match answer {
         CommandResult::Done { repeated, .. } => repeated,
         CommandResult::Already => true,
+        // Another scanner has just used this ticket of a shared barcode.
+        CommandResult::Refused { refusal: Refusal::AlreadyAdmitted { .. }, .. }
+            if ticket_in(app, show, body).await? != ticket =>
+        {
+            return Box::pin(record_scan(app, authorized, origin, show, body)).await;
+        }
         CommandResult::Refused { refusal, .. } => {
             return Err(with_admission_place(&handle, refusal.into()).into());
         }

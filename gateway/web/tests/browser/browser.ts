@@ -85,7 +85,7 @@ export async function visitAs(role: string, path: string, options: BrowserContex
   await page.getByLabel('Email address or username').fill(username);
   await page.getByLabel('Password').fill(password);
   await page.keyboard.press('Enter');
-  await page.waitForURL(address => address.pathname === path);
+  await page.waitForURL(address => address.pathname === path.split('?')[0]);
   const { cookies, origins } = await page.context().storageState();
   const withoutChoices = origins.map(({ origin, localStorage }) => ({
     origin,

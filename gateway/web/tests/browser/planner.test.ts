@@ -17,7 +17,7 @@ const THURSDAY = 4;
 async function newHouse(hallCount: number) {
   const cinema = await newCinema('Planet', here, { week_starts_on: THURSDAY, show_defaults: { advertising_min: 15 } });
   const prices = [{ seat_type: 'standard', category: 'adult', amount: 1000 }];
-  await put(`/v1/cinemas/${cinema.id}/price-card`, { currency: 'EUR', rules: [{ name: 'Always', prices }] });
+  await put(`/v1/cinemas/${cinema.id}/price-card`, { currency: 'EUR', rules: [{ name: 'Always', prices }], terms: {} });
   const halls: string[] = [];
   for (let number = 1; number <= hallCount; number++) {
     const hall = { name: `Hall ${number}`, grid: { rows: 2, seats: 4 } };

@@ -41,6 +41,7 @@ pub fn appraise(
         reservation: id,
         cinema: show.plan.facts.cinema,
         seats: lines.iter().map(|line| show.plan.place(line.seat).name.to_owned()).collect(),
+        moves: moves(show),
         credit: show.plan.money(quote.refund),
         fee: quote.fee,
         tax_rounding,
@@ -67,7 +68,9 @@ fn give_back(
     }
     // Their price is unknown, so the customer would lose it.
     if reservation.is_imported() {
-        return Err(Refusal::WrongState("another system sold these tickets; only their seats can be changed"));
+        return Err(Refusal::WrongState(
+            "another system sold these tickets; only their seats can be changed",
+        ));
     }
     if show.claimed_payments(&reservation).any(|payment| payment.is_disputed()) {
         return Err(Refusal::WrongState("the payment is disputed"));
@@ -169,10 +172,15 @@ pub(crate) fn roll_back(show: &Show, successor: WithId<'_, Reservation>, refund:
     )
 }
 
-/// `None` if the tickets can no longer be given back, or have lost value or a voucher since the start.
+fn moves(show: &Show) -> i64 {
+    i64::try_from(show.plan.halls() - 1).unwrap_or(i64::MAX)
+}
+
+/// `None` if the tickets can no longer be given back, or have lost their seats, value or a voucher since the start.
 fn take(show: &Show, command: &Take, refund: RefundId, version: u32) -> Option<Vec<Event>> {
     let Take { trade_in, successor, payment, amount, at, vouchers } = command;
-    let reservation = show.reservations.get(&trade_in.reservation)?;
+    let reservation =
+        show.reservations.get(&trade_in.reservation).filter(|_| trade_in.moves == moves(show))?;
     let canceling =
         give_back(show, reservation, Some(&trade_in.seats), trade_in.by, trade_in.by_staff, *at, version)
             .ok()?;

@@ -13,6 +13,9 @@ pub struct TradeIn {
     pub reservation: ReservationId,
     pub cinema: CinemaId,
     pub seats: Vec<String>,
+    /// How often the show had moved to another hall. `seats` are names in that one.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub moves: i64,
     /// What a cancellation would refund.
     pub credit: Money,
     /// What the cinema would keep, in minor units.

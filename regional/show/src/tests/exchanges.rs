@@ -158,6 +158,18 @@ fn an_exchange_rolls_back_if_the_old_ticket_was_used_meanwhile() {
 }
 
 #[test]
+fn an_exchange_rolls_back_if_the_old_show_moves_meanwhile() {
+    let mut cinema = Cinema::new();
+    let old = cinema.buy(&["A3"]);
+    let new = cinema.exchange(old, 1, &["B1"]).unwrap();
+    // The only seat there has the same name.
+    cinema.stages[0].move_to(halls::hall(&["  s"])).unwrap();
+    cinema.pay(new);
+    assert_eq!(cinema.finish(), (1_500, 500));
+    assert_eq!(cinema.status(old), ReservationStatus::Paid);
+}
+
+#[test]
 fn the_old_tickets_stay_valid_if_the_new_show_is_canceled_during_the_payment() {
     let mut cinema = Cinema::new();
     let old = cinema.buy(&["A3"]);

@@ -35,6 +35,8 @@ pub struct Client {
     key: Secret,
     timeout: Duration,
     budget: Mutex<Budget>,
+    /// Held during a check of the key.
+    pub checking: tokio::sync::Mutex<()>,
     pub metrics: Metrics,
 }
 
@@ -74,6 +76,7 @@ impl Client {
             key,
             timeout: Duration::from_millis(config.timeout_ms),
             budget: Mutex::new(Budget::new(Instant::now())),
+            checking: tokio::sync::Mutex::default(),
             metrics: Metrics::of(account),
         })
     }

@@ -18,6 +18,8 @@ const LISTS: [&str; 8] = [
 ];
 
 pub async fn run(client: &Client) -> KeyCheck {
+    // Each call reserves a turn of the rate limit, so many checks at once would delay refunds.
+    let _alone = client.checking.lock().await;
     let mut forbidden = Vec::new();
     let statuses = join_all(LISTS.map(|list| client.status_of_list(list))).await;
     for (list, status) in LISTS.into_iter().zip(statuses) {

@@ -141,11 +141,17 @@ pub async fn create(
         &content,
         ReturnScheduleId::new().0,
     ));
-    let today = business_date(clock::now(), &zone).parse::<jiff::civil::Date>().map_err(Problem::internal)?;
+    let today = today(&zone)?;
     let line = line(&app, (&authorized, &origin), "return_schedule.create", (cinema, id))?;
     let line = line.after(settings.for_audit(cinema));
-    let new =
-        ScheduleRecord { id, next_from: settings.first_day(today), settings, version: 1, last_sent: None };
+    let new = ScheduleRecord {
+        id,
+        next_from: settings.first_day(today),
+        settings,
+        version: 1,
+        last_sent: None,
+        changed_on: None,
+    };
     let decide = || async {
         let all = schedule::of_cinema(&app, cinema).await?;
         if let Some(created) = all.iter().find(|schedule| schedule.id == id) {
@@ -158,6 +164,10 @@ pub async fn create(
     };
     let created = records::change(&app, cinema, decide).await?;
     Ok(with_etag(StatusCode::CREATED, created.version, &ReturnSchedule::of(created, &zone)?))
+}
+
+fn today(zone: &str) -> Result<jiff::civil::Date, Problem> {
+    business_date(clock::now(), zone).parse().map_err(Problem::internal)
 }
 
 /// Replace a schedule of the distributor's return
@@ -194,7 +204,13 @@ pub async fn replace(
         }
         let line = line(&app, (&authorized, &origin), "return_schedule.update", (cinema, id))?;
         let line = line.before(before.settings.for_audit(cinema)).after(settings.for_audit(cinema));
-        let after = ScheduleRecord { settings: settings.clone(), version: before.version + 1, ..before };
+        let changed_on = if before.settings.weekdays == settings.weekdays {
+            before.changed_on
+        } else {
+            Some(today(&zone)?)
+        };
+        let after =
+            ScheduleRecord { settings: settings.clone(), version: before.version + 1, changed_on, ..before };
         Ok((Change::default().put(after.clone()).audit(line), after))
     };
     let changed = records::change(&app, cinema, decide).await?;

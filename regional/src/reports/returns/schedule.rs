@@ -129,13 +129,17 @@ pub struct ScheduleRecord {
     /// The days of the last return that the schedule has sent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_sent: Option<ReturnDays>,
+    /// The business day on which the weekdays were last changed. No return ends earlier, so a change causes no mails at once.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub changed_on: Option<Date>,
 }
 
 impl ScheduleRecord {
     pub fn next(&self) -> ReturnDays {
         let from = self.next_from;
         let is_last = |day: &Date| self.settings.is_sent_on(day.saturating_add(1.day()));
-        ReturnDays { from, to: from.series(1.day()).take(7).find(is_last).unwrap_or(from) }
+        let earliest = self.changed_on.map_or(from, |day| day.max(from));
+        ReturnDays { from, to: earliest.series(1.day()).take(7).find(is_last).unwrap_or(earliest) }
     }
 }
 
@@ -196,7 +200,23 @@ mod tests {
             serde_json::json!({"distributor": "D", "recipients": ["a@b.example"], "weekdays": weekdays});
         let settings: ReturnSettings = serde_json::from_value(settings).unwrap();
         let next_from = settings.first_day(today.parse().unwrap());
-        ScheduleRecord { id: ReturnScheduleId::new(), settings, version: 1, next_from, last_sent: None }
+        ScheduleRecord {
+            id: ReturnScheduleId::new(),
+            settings,
+            version: 1,
+            next_from,
+            last_sent: None,
+            changed_on: None,
+        }
+    }
+
+    #[test]
+    fn more_weekdays_make_no_return_overdue() {
+        let mut schedule = created(&[7], "2026-10-24");
+        schedule.settings.weekdays = (1..=7).collect();
+        schedule.changed_on = "2026-10-24".parse().ok();
+        let days = schedule.next();
+        assert_eq!(format!("{} {}", days.from, days.to), "2026-10-18 2026-10-24");
     }
 
     #[test]

@@ -133,6 +133,9 @@ pub async fn unblock(
     Ok(blocks(&handle))
 }
 
+/// A change without `if_revision` is prepared again if another one overtakes it.
+const CHANGE_ATTEMPTS: u8 = 5;
+
 /// Change a show
 ///
 /// Possible until the show begins. The hall must be free for the new time and length. Existing reservations keep their seats and
@@ -158,23 +161,33 @@ pub async fn change(
     Json(body): Json<ShowPatch>,
 ) -> Result<Response, ErrorResponse> {
     let handle = app.engine.leaders.get(id).await?;
-    let show = handle.read(Show::clone);
-    let PreparedChange { command, before, after } = validate(&app, &show, &body).await?;
-    conditions.require_version(i64::try_from(show.seq).unwrap_or(i64::MAX))?;
-    let request = caller(&authorized, origin).request(Command::ChangeShow(command), None, "", &body)?;
-    if !after.is_within(before) {
-        book_hall(&app, id, after).await?;
-    }
-    let outcome = send_command(&app, id, request).await;
-    // After an unknown outcome both bookings stay, until the reconciler deletes the wrong one.
-    let present = match &outcome {
-        Ok(outcome) => Some(&outcome.handle),
-        Err(error) => (error.status() == StatusCode::CONFLICT).then_some(&handle),
+    let mut attempts = 1..CHANGE_ATTEMPTS;
+    let outcome = loop {
+        let show = handle.read(Show::clone);
+        let PreparedChange { command, before, after } = validate(&app, &show, &body).await?;
+        conditions.require_version(i64::try_from(show.seq).unwrap_or(i64::MAX))?;
+        let request =
+            caller(&authorized, origin.clone()).request(Command::ChangeShow(command), None, "", &body)?;
+        if !after.is_within(before) {
+            book_hall(&app, id, after).await?;
+        }
+        let outcome = send_command(&app, id, request).await;
+        // After an unknown outcome both bookings stay, until the reconciler deletes the wrong one.
+        let present = match &outcome {
+            Ok(outcome) => Some(&outcome.handle),
+            Err(error) => (error.status() == StatusCode::CONFLICT).then_some(&handle),
+        };
+        if let Some(present) = present.filter(|_| after != before) {
+            let kept =
+                present.read(|show| (show.status == ShowStatus::Scheduled).then(|| Occupancy::of(show)));
+            keep_booking(&app, id, kept).await;
+        }
+        let is_refused = outcome.as_ref().is_err_and(|error| error.status() == StatusCode::CONFLICT);
+        let is_overtaken = is_refused && handle.read(|now| now.revision) != show.revision;
+        if !is_overtaken || body.if_revision.is_some() || attempts.next().is_none() {
+            break outcome;
+        }
     };
-    if let Some(present) = present.filter(|_| after != before) {
-        let kept = present.read(|show| (show.status == ShowStatus::Scheduled).then(|| Occupancy::of(show)));
-        keep_booking(&app, id, kept).await;
-    }
     let CommandOutcome { handle, .. } = outcome?;
     // The hall may have room now for another show whose film became longer, and another price rule may apply.
     app.corrections_due.wake();

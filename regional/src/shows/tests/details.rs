@@ -101,7 +101,7 @@ async fn drafts_and_private_shows_are_in_no_public_list() {
             .send_as(role, "POST", &format!("{show}/reservations"), Some(json!({"seats": [{"seat": "A1"}]})))
             .await
     };
-    assert_eq!(reserve("manager", &draft_path).await.code(), "not-on-sale");
+    assert_eq!(reserve("employee", &draft_path).await.code(), "not-on-sale");
     assert_eq!(reserve("customer", &private_path).await.status, 201);
     assert_eq!(house.patch(&private, json!({"visibility": "draft"})).await.code(), "wrong-state");
 

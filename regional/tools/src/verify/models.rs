@@ -58,6 +58,7 @@ fn expected(state: &Show) -> [(&'static str, Table); 8] {
         "cinema_id": facts.cinema.0, "hall_id": facts.hall.0, "movie_id": facts.movie.0,
         "starts_at": state.starts_at, "on_sale_at": state.on_sale_at, "status": state.status,
         "ends_at": facts.ends_at(state.starts_at), "currency": facts.currency,
+        "visibility": facts.details.visibility, "cleaning_min": facts.details.cleaning_min,
     }));
     let reservations = state.reservations.values().map(|r| {
         let row = row(json!({
@@ -235,6 +236,10 @@ fn row(value: Value) -> Map<String, Value> {
     }
 }
 
+/// What public lists and the bookings of halls read from a show's view, with the defaults for earlier releases' rows.
+const OF_VIEW: &str = "|| jsonb_build_object('visibility', coalesce(view->>'visibility', 'public'),
+                                            'cleaning_min', coalesce((view->>'cleaning_min')::int, 20))";
+
 async fn rows(snapshot: &Transaction<'_>, table: &str, show: ShowId) -> Result<Table, tokio_postgres::Error> {
     let (column, key) = match table {
         "shows" => ("id", "id::text"),
@@ -243,7 +248,8 @@ async fn rows(snapshot: &Transaction<'_>, table: &str, show: ShowId) -> Result<T
         "used_cancellations" => ("show_id", "own::text || '/' || number"),
         _ => ("show_id", "own::text"),
     };
-    let select = format!("SELECT {key}, to_jsonb(t) FROM {table} t WHERE {column} = $1");
+    let of_view = if table == "shows" { OF_VIEW } else { "" };
+    let select = format!("SELECT {key}, to_jsonb(t) {of_view} FROM {table} t WHERE {column} = $1");
     let rows = snapshot.query(&select, &[&show.0]).await?;
     Ok(rows.iter().map(|row| (row.get(0), self::row(row.get(1)))).collect())
 }

@@ -91,6 +91,7 @@ const DAMAGED_ROWS: &[(&str, Rule, &str)] = &[
         Rule::ReadModel,
         "UPDATE reservations SET status = 'paid' WHERE show_id = $1 AND status = 'expired'",
     ),
+    ("a hidden show", Rule::ReadModel, "UPDATE shows SET view = view || '{\"visibility\": \"draft\"}' WHERE id = $1"),
     ("seats counted free", Rule::ReadModel, "UPDATE projected SET free = free + 1 WHERE show_id = $1"),
     (
         "a reservation gone",

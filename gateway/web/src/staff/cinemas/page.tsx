@@ -83,7 +83,8 @@ function NewCinema() {
 function NewCinemaForm({ regions, companies }: { regions: Options; companies: Options }) {
   const [region, setRegion] = useState(regions[0]?.[0] ?? '');
   const form = useForm(valuesOf(), async values => {
-    const [body, headers] = [bodyOf(values), region ? { 'x-region': region } : {}];
+    const body = bodyOf(values);
+    const headers: Record<string, string> = region ? { 'x-region': region } : {};
     workAt(await once('cinema', [region, body], key => call('post', '/v1/cinemas', { body, key, headers })));
     location.assign('/staff');
     // The form stays busy until the page is gone, so that a second click creates no second cinema.

@@ -54,7 +54,7 @@ function useControl<P extends About>({ label, name, hint, problem, ...attributes
 
 type TextType = 'text' | 'email' | 'url' | 'tel' | 'date' | 'time' | 'datetime-local' | 'color' | 'password' | 'search';
 
-export function TextField({ onChange, ...rest }: Props<'input', string> & { type?: TextType }) {
+export function TextField({ onChange, ...rest }: Props<'input', string> & { type?: TextType; list?: string }) {
   const { control, labelled } = useControl(rest);
   return labelled(<input {...control} onInput={event => onChange(event.currentTarget.value)} />);
 }

@@ -74,7 +74,7 @@ export function browserProblem(form: HTMLFormElement | null): Problem | undefine
 }
 
 /** Moves the focus to the first invalid field when a problem appears. */
-export function useFocusOnError(form: RefObject<HTMLElement>, problem: Problem | undefined): void {
+export function useFocusOnError(form: RefObject<HTMLElement | null>, problem: Problem | undefined): void {
   useLayoutEffect(() => {
     const first = problem && form.current?.querySelector<HTMLElement>('[aria-invalid="true"]');
     first?.closest('details')?.setAttribute('open', '');

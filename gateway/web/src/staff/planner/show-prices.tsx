@@ -55,7 +55,10 @@ export function usePrices(desk: Desk, shows: Facts[], show: Show | undefined) {
     );
   const models = useLoad(coming);
   const tableFrom = (others: Show[]) => {
-    const own = (facts.prices ?? []).map(price => ({ ...price, amount: { amount: price.amount, currency } }));
+    const own = (facts.prices ?? []).map(({ amount, ...price }) => ({
+      ...price,
+      amount: typeof amount === 'number' ? { amount, currency } : amount,
+    }));
     return typed ?? pricesOf([{ prices: own }, ...(show ? [show] : []), ...others]);
   };
 

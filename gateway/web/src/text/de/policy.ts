@@ -18,7 +18,8 @@ export const policy: typeof en = {
   rights: {
     'api_key:read': 'API-Schlüssel auflisten',
     'api_key:write': 'API-Schlüssel erstellen und widerrufen',
-    'audit:read': 'Protokoll lesen',
+    'audit:read': 'Das ganze Protokoll lesen',
+    'cinema_audit:read': 'Protokoll der Kinos lesen',
     'check_in:create': 'Tickets scannen',
     'cinema:write': 'Kinos und fremde Schichten ändern',
     'cluster:read': 'Zustand der Regionen sehen',

@@ -16,7 +16,8 @@ export const redeem: typeof en = {
     'gift-codes-unavailable':
       'Codes lassen sich gerade nicht einlösen. Bitte versuchen Sie es erneut oder zahlen Sie anders.',
     'amount-too-small': 'Der Rest wäre zu klein für eine Zahlung. Bitte bezahlen Sie ihn ohne diese Geschenkkarte.',
-    'too-many-codes': 'Es wurden zu viele Codes versucht. Bitte versuchen Sie es später, oder lösen Sie die Karte an der Kasse ein.',
+    'too-many-codes':
+      'Es wurden zu viele Codes versucht. Bitte versuchen Sie es später, oder lösen Sie die Karte an der Kasse ein.',
     'payment-declined': 'Die Geschenkkarte wurde nicht belastet. Bitte prüfen Sie den Code noch einmal.',
     'wrong-state': 'Dieser Code senkt den Preis dieser Bestellung nicht weiter.',
   },

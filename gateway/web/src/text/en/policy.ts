@@ -18,7 +18,8 @@ export const policy = {
   rights: {
     'api_key:read': 'List API keys',
     'api_key:write': 'Create and revoke API keys',
-    'audit:read': 'Read the audit log',
+    'audit:read': 'Read the whole audit log',
+    'cinema_audit:read': 'Read the audit log of cinemas',
     'check_in:create': 'Scan tickets',
     'cinema:write': 'Change cinemas and others’ shifts',
     'cluster:read': 'See the state of regions',
