@@ -10,7 +10,7 @@ import type { ShowOccupancy } from '../../src/staff/reports/types.ts';
 
 const days = (from: string, to: string) => ({ from: `2026-${from}`, to: `2026-${to}` });
 
-await test('the cinema week begins on the cinema’s day, and is compared with the same weekdays', () => {
+test('the cinema week begins on the cinema’s day, and is compared with the same weekdays', () => {
   const sunday = '2026-10-25';
   assert.deepEqual(daysOf('week', sunday, 4), days('10-22', '10-25'));
   assert.deepEqual(daysOf('week', sunday, 1), days('10-19', '10-25'));
@@ -22,7 +22,7 @@ await test('the cinema week begins on the cinema’s day, and is compared with t
   assert.deepEqual(compared(days('10-22', '10-22'), 'year'), { from: '2025-10-23', to: '2025-10-23' });
 });
 
-await test('an address names a valid period, or the last seven days', () => {
+test('an address names a valid period, or the last seven days', () => {
   const choice = { period: days('01-01', '03-31'), comparison: 'year' } as const;
   assert.deepEqual(choiceIn(queryOf(choice)), choice);
   for (const query of ['period=x', 'from=2026-02-30&to=2026-03-05', 'from=2026-13-01&to=2026-13-02']) {
@@ -32,7 +32,7 @@ await test('an address names a valid period, or the last seven days', () => {
   assert.equal(faultOf({ from: '2025-01-01', to: '2026-01-02' }), 'length');
 });
 
-await test('occupancy weighs a show by its seats', () => {
+test('occupancy weighs a show by its seats', () => {
   const shows = [
     { seats: 10, sold: 10 },
     { seats: 90, sold: 0 },
@@ -40,7 +40,7 @@ await test('occupancy weighs a show by its seats', () => {
   assert.deepEqual([seatsOf(shows).share, seatsOf([]).share], [0.1, undefined]);
 });
 
-await test('every colour of a shop is readable in both schemes', () => {
+test('every colour of a shop is readable in both schemes', () => {
   assert.equal(contrast('#767676', '#ffffff').toFixed(2), '4.54');
   const styles = readFileSync(new URL('../../src/ui/base.css', import.meta.url), 'utf8');
   const [ground, panel] = ['ground', 'panel'].map(name =>
@@ -59,7 +59,7 @@ await test('every colour of a shop is readable in both schemes', () => {
   assert.deepEqual(propertiesOf('red; background: url(x)'), {});
 });
 
-await test('a legal text has headings and paragraphs, and no other markup', () => {
+test('a legal text has headings and paragraphs, and no other markup', () => {
   assert.deepEqual(
     blocksOf('# Tickets\nOne\n<b>two</b> #3\n \n\nFour\n# Refunds').map(({ isHeading, text }) => [isHeading, text]),
     [
