@@ -173,6 +173,7 @@ impl Naive {
             price: money(price),
         };
         Ok(ReservationView {
+            imported: None,
             id,
             reference: "BENCH".into(),
             show_id: show,
