@@ -232,6 +232,7 @@ async fn a_failed_look_up_is_no_refusal_and_concerns_only_scoped_staff() {
 #[tokio::test(flavor = "multi_thread")]
 async fn an_audit_line_names_its_cinema_and_company_only_if_the_region_has_them() {
     let books = Books::open(Value::Null).await;
+    books.office.provider.refunds_end_as(show::refund_steps::Refunded::Failed("card_closed".into()));
     let (app, company) = (&books.office.region.app, CompanyId::FIRST);
     let sale = sale(&books, "Rex", company).await;
     let unknown = CinemaId::new(app.region()).to_string();

@@ -56,7 +56,10 @@ async fn advertising_interval_and_cleaning_count_for_the_hall() {
     assert_has(&shorter.body, &json!({"ends_at": house.after(120), "revision": 1}));
     assert_eq!(house.patch(&second, json!({"starts_at": house.after(150)})).await.status, 200);
     let cancel = format!("/v1/shows/{}/cancel", second.id());
-    assert_eq!(house.test.write("POST", &cancel, json!({"reason": "too late"})).await.status, 200);
+    assert_eq!(
+        house.send_as("employee", "POST", &cancel, Some(json!({"reason": "too late"}))).await.status,
+        200
+    );
 
     // A refused change leaves no booking behind.
     let stale = house.patch(&first, json!({"cleaning_min": 240, "if_revision": 0})).await;
