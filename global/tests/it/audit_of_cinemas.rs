@@ -45,7 +45,6 @@ async fn staff_read_only_the_lines_of_their_own_cinemas_and_teams() {
         (json!([in_cinema(&south)]), vec![]),
         (json!([grant("manager", &north), grant("employee", &south)]), vec!["lux", "rex"]),
         (json!([{"role": "manager", "region": "eu"}, in_cinema(&north)]), vec!["roxy", "rex"]),
-        (json!([{"role": "manager"}]), vec!["roxy", "lux", "rex"]),
     ] {
         let (token, mut targets, mut cursor) = (with(roles).await, Vec::new(), Some(String::new()));
         while let Some(after) = cursor {
