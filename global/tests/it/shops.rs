@@ -80,7 +80,7 @@ async fn a_return_is_mailed_once_whichever_regions_ask() {
     for part in [
         "Subject: Box office return: Lux, 2026-12-10 to 2026-12-16\n",
         "Paper Moons (IMDb tt0032138)\nAdmissions: 2, gross: 20.00 EUR",
-        "filename=\"return-2026-12-10-2026-12-16.csv\"",
+        "attachment;\n filename*0=\"return-2026-12-10-2026-12-16.csv\"",
     ] {
         assert!(mail.contains(part), "{part}: {mail}");
     }
