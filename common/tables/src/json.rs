@@ -13,10 +13,10 @@ use types::Problem;
 use crate::{Cell, MAX_COLUMNS, Record, Records, Refusal, unreadable};
 
 /// Parsing takes many times the memory of the text.
-const MAX_KEY_BYTES: usize = 200;
 const MAX_ENTRY_BYTES: usize = 256 * 1024;
 const MAX_WRAPPED_BYTES: usize = crate::MAX_FILE_BYTES;
 const MAX_ENTRIES: usize = 2_000_000;
+const MAX_KEY_BYTES: usize = 200;
 
 pub struct Json {
     text: Vec<u8>,
