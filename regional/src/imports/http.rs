@@ -71,7 +71,7 @@ impl Import {
     params(("id" = CinemaId, Path), Options),
     request_body(content(
         (String = "text/csv", example = "date,time,hall,film\n2026-01-03,14:00,Hall 1,The Night Train\n"),
-        (Vec<u8> = "application/octet-stream", example = "date,time,hall,film\n2026-01-03,14:00,Hall 1,The Night Train\n"))),
+        (String = "application/octet-stream", example = "date,time,hall,film\n2026-01-03,14:00,Hall 1,The Night Train\n"))),
     responses(
         (status = 200, description = "The result of each row", body = Report),
         (status = 422, description = "`unknown-encoding`, `unreadable-file`; or a required column is missing",
@@ -103,7 +103,7 @@ pub(super) async fn programme(
     params(("id" = CinemaId, Path), Options),
     request_body(content(
         (String = "text/csv", example = "code,pin,balance\nREX-20417,8352,25.00\n"),
-        (Vec<u8> = "application/octet-stream", example = "code,pin,balance\nREX-20417,8352,25.00\n"))),
+        (String = "application/octet-stream", example = "code,pin,balance\nREX-20417,8352,25.00\n"))),
     responses(
         (status = 200, description = "The result of each row", body = Report),
         (status = 409, description = "`upgrade-not-finished`", body = ProblemDetails, content_type = "application/problem+json"),
@@ -138,7 +138,7 @@ pub(super) async fn gift_cards(
     params(("id" = CinemaId, Path), Options),
     request_body(content(
         (String = "text/csv", example = "barcode,date,time,hall,seat\n4006381333931,2026-01-03,14:00,Hall 1,C7\n"),
-        (Vec<u8> = "application/octet-stream", example = "barcode,date,time,hall,seat\n4006381333931,2026-01-03,14:00,Hall 1,C7\n"))),
+        (String = "application/octet-stream", example = "barcode,date,time,hall,seat\n4006381333931,2026-01-03,14:00,Hall 1,C7\n"))),
     responses(
         (status = 200, description = "The result of each row", body = Report),
         (status = 409, description = "`upgrade-not-finished`", body = ProblemDetails, content_type = "application/problem+json"),
