@@ -46,6 +46,9 @@ SELECT s.movie_id, array_agg(DISTINCT coalesce(p.profile->>'country', '')) AS co
 
 /// Coming shows whose data differs from that of their cinema, their hall or their film in `$4`: those of the region `$2`, and
 /// those in `$3`. `$5`: whether the platform's version lets a show store hall name, country and age rating anew.
+///
+/// A show gets a first age rating only once its cinema states a country. So an upgrade changes no show, and leaves the versions
+/// valid that clients have read.
 const OUTDATED: &str = "
 SELECT s.id, s.cinema_id, s.movie_id, s.hall_id, c.name AS cinema_name, c.time_zone, m.title, m.runtime_min,
        CASE WHEN $5 THEN h.name END AS hall_name,
@@ -62,7 +65,8 @@ SELECT s.id, s.cinema_id, s.movie_id, s.hall_id, c.name AS cinema_name, c.time_z
         OR m.runtime_min <> (s.view->>'runtime_min')::int AND s.view->'has_own_runtime' IS NULL
         OR $5 AND (h.name <> s.view->>'hall_name'
                    OR c.id IS NOT NULL AND p.profile->>'country' IS DISTINCT FROM s.view->>'country'
-                   OR m.id IS NOT NULL AND m.age_rating IS DISTINCT FROM s.view->'age_rating'))
+                   OR m.id IS NOT NULL AND m.age_rating IS DISTINCT FROM s.view->'age_rating'
+                      AND (m.country <> '' OR s.view->'age_rating' IS NOT NULL)))
  ORDER BY s.starts_at LIMIT $1";
 
 /// Coming shows of other regions' cinemas, as far as they are in `$1`.

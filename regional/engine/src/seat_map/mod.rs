@@ -97,7 +97,7 @@ impl LiveSeatMap {
         let state = State {
             seq: show.seq,
             at: show.last_at,
-            plan: PricedPlan::new(show.plan.without_past()),
+            plan: PricedPlan::new(&show.plan),
             changed: vec![0; seats.len()].into(),
             seats,
             since,
@@ -137,7 +137,7 @@ impl LiveSeatMap {
         if show.seq <= state.seq || is_same {
             return false;
         }
-        state.plan = PricedPlan::new(show.plan.without_past());
+        state.plan = PricedPlan::new(&show.plan);
         state.seats = show.seat_statuses().collect();
         state.changed = vec![0; state.seats.len()].into();
         (state.seq, state.at) = (show.seq, show.last_at);

@@ -134,6 +134,7 @@ fn warn(seat_map: &LiveSeatMap, headers: &mut HeaderMap) {
 /// requested.
 pub(super) struct PricedPlan {
     pub plan: Arc<Plan>,
+    has_moved: bool,
     layout: OnceLock<Layout>,
 }
 
@@ -145,13 +146,13 @@ struct Layout {
 }
 
 impl PricedPlan {
-    pub fn new(plan: Arc<Plan>) -> Arc<Self> {
-        Arc::new(Self { plan, layout: OnceLock::new() })
+    pub fn new(plan: &Arc<Plan>) -> Arc<Self> {
+        Arc::new(Self { plan: plan.without_past(), has_moved: plan.halls() > 1, layout: OnceLock::new() })
     }
 
     fn layout(&self) -> &Layout {
         self.layout.get_or_init(|| {
-            let (name, plain) = wire::layout(&self.plan);
+            let (name, plain) = wire::layout(&self.plan, self.has_moved);
             let body = Codings::default();
             let _ = body.plain.set(plain.into());
             Layout { tags: tags(&name), name, body }

@@ -179,8 +179,19 @@ pub fn compact((show_id, epoch, seq): Place, layout: &str, seats: &[SeatStatus])
     json(&CompactSeatMap { show_id, epoch, seq, layout, statuses }).into_bytes()
 }
 
+/// What the name of a layout is a digest of. Clients keep layouts by name, so every release must derive the same one.
+#[derive(Serialize)]
+struct NamedContent<'a> {
+    show_id: ShowId,
+    seats: &'a [PlacedSeat<'a>],
+    prices: &'a [PriceView],
+    /// Lets watchers notice a move to a hall with the same seats.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    moved_to: Option<common::HallId>,
+}
+
 /// A [`SeatLayout`] and its name.
-pub fn layout(plan: &Plan) -> (String, Vec<u8>) {
+pub fn layout(plan: &Plan, has_moved: bool) -> (String, Vec<u8>) {
     let facts = &plan.facts;
     let seats = plan.rows().iter().flat_map(|row| row.seats.clone().map(move |seat| (row, seat)));
     let seats = seats.map(|(row, seat)| {
@@ -193,7 +204,8 @@ pub fn layout(plan: &Plan) -> (String, Vec<u8>) {
         amount: plan.money(p.amount),
     });
     let (seats, prices): (Vec<_>, Vec<_>) = (seats.collect(), prices.collect());
-    let content = json(&(facts.show, facts.hall, &seats, &prices));
+    let moved_to = has_moved.then_some(facts.hall);
+    let content = json(&NamedContent { show_id: facts.show, seats: &seats, prices: &prices, moved_to });
     let name = HEXLOWER.encode(&digest(&SHA256, content.as_bytes()).as_ref()[..8]);
     let body = json(&SeatLayout { show_id: facts.show, layout: name.clone(), seats, prices }).into_bytes();
     (name, body)
