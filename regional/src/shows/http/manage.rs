@@ -230,11 +230,12 @@ pub async fn cancel(
         &body,
     );
     let CommandOutcome { handle, repeated, .. } = send_command(&app, id, request?).await?;
+    // Before the refunds begin, so that the response counts the seats that were sold.
+    let response = with_show_headers(&handle, Json(handle.read(ShowView::of)));
     app.hooks.show_canceled(&app, id);
     if id.is_home(app.region()) {
         // In another region's place the response must not wait for it. Its reconciler frees the hall then.
         keep_booking(&app, id, None).await;
     }
-    let response = with_show_headers(&handle, Json(handle.read(ShowView::of)));
     Ok(if repeated { mark_replayed(response) } else { response })
 }
