@@ -39,8 +39,10 @@ export function Block({ item, scale, lane, isEarly, isLifted, isOver, ...button 
   const { facts, state, show } = item;
   const { sold = 0, total = 1 } = show?.availability ?? {};
   const hidden = facts.visibility === 'public' ? undefined : text.states[facts.visibility];
+  const remark = takesPlace(item) ? (hidden ?? (sold ? `${sold}/${total}` : undefined)) : text.states.canceled;
   const name = [
-    `${timeName(item)} ${facts.film.title}`,
+    // The visible words come first, because voice control finds the button by them.
+    [timeName(item), remark, facts.film.title].filter(Boolean).join(' '),
     lane,
     ...showFacts(facts as Parameters<typeof showFacts>[0]),
     state !== 'published' && text.states[state],
@@ -48,9 +50,8 @@ export function Block({ item, scale, lane, isEarly, isLifted, isOver, ...button 
     isEarly && text.states.overlap,
     show && takesPlace(item) && text.sold(sold, total),
   ]
-    .filter(Boolean)
+    .filter(part => part && part !== remark)
     .join(', ');
-  const remark = takesPlace(item) ? (hidden ?? (sold ? `${sold}/${total}` : undefined)) : text.states.canceled;
   const classes = [state, isEarly && 'early', isLifted && 'lifted', isOver && 'over'].filter(Boolean).join(' ');
   return (
     <li class={classes} style={{ ...placeOf(scale, item.minute, facts), ...coloursOf(facts.film.id) }}>

@@ -91,7 +91,7 @@ export function Palette({ desk, onPress, onChoose }: PaletteProps) {
               <button
                 type="button"
                 class="chip"
-                aria-label={text.planFilm(film.title)}
+                aria-label={text.planFilm(film.length ? `${film.title}, ${runtime(film.length)}` : film.title)}
                 title={`${film.title} (${about(film)})`}
                 onPointerDown={event => onPress(event, planned(film))}
                 onClick={() => onChoose(planned(film))}
