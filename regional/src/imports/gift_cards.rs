@@ -7,7 +7,7 @@ use common::{Currency, Money, Problem, clock};
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use show::imports::CardImport;
-use tables::{Change, Field, Outcome, Report, Row, RowReport};
+use tables::{Change, Field, Outcome, Question, Refusal, Report, Row, RowReport};
 
 use super::cells::{Codes, cell, quoted};
 use super::http::Import;
@@ -128,11 +128,6 @@ fn read_all(
 ) -> (Vec<RowReport>, Vec<(usize, ListedCard)>) {
     let pins = || rows.iter().filter_map(|row| row.code("pin").ok().flatten()).filter(|pin| is_number(pin));
     let pin_digits = usual_digits(&pins().collect::<Vec<_>>());
-    if pins().any(|pin| pin.len() < pin_digits) {
-        report.warn(format!(
-            "PINs of fewer than {pin_digits} digits get back the leading zeros that spreadsheets drop"
-        ));
-    }
     if rows.iter().any(|row| matches!(row.date("expires"), Ok(Some(last)) if last >= today)) {
         report.warn("gift cards do not expire here, so the dates of expiry are not kept");
     }
@@ -141,7 +136,7 @@ fn read_all(
     for row in rows {
         let title = Some(shortened(cell(row, "code"), 80)).filter(|code| !code.is_empty());
         let mut result = RowReport::new(row.line, Outcome::Created, title);
-        match read(row, &codes, currency, today, pin_digits) {
+        match read(row, &codes, currency, today, pin_digits, report) {
             Ok(card) => {
                 result.title = result.title.map(|code| format!("{code}: {}", money(card.balance, currency)));
                 cards.push((results.len(), card));
@@ -157,7 +152,17 @@ fn read_all(
     (results, cards)
 }
 
-/// The length to which PINs are filled with zeros: that of most. 0 if the file has kept its leading zeros.
+/// A spreadsheet may have dropped its leading zeros, or older cards may have shorter PINs.
+fn short_pin(pin: &str, digits: usize, line: u64, report: &mut Report) -> Result<String, Refusal> {
+    let filled = "0".repeat(digits - pin.len()) + pin;
+    let text = format!("The PIN {pin} is shorter than most. What is printed on the card?");
+    let question = Question::new("short-pin", pin.len(), line, pin, text)
+        .choice("with-zeros", filled.as_str())
+        .choice("as-written", pin);
+    Ok(if report.ask(question)? == "with-zeros" { filled } else { pin.to_owned() })
+}
+
+/// The length of most PINs. 0 if the file has kept its leading zeros.
 fn usual_digits(pins: &[&str]) -> usize {
     if pins.iter().any(|pin| pin.len() > 1 && pin.starts_with('0')) {
         return 0;
@@ -177,6 +182,7 @@ fn read(
     currency: Currency,
     today: Date,
     pin_digits: usize,
+    report: &mut Report,
 ) -> Result<ListedCard, LeftOut> {
     status::require_valid(row)?;
     let missing = |what: &str| LeftOut::refused("missing-value", format!("the {what} is missing"));
@@ -190,8 +196,8 @@ fn read(
     let written = codes.read(row)?;
     let code = OldCode::parse(written).ok_or_else(invalid)?;
     let typed = match row.code("pin")? {
-        Some(pin) if is_number(pin) => {
-            OldCode::parse(&format!("{written}{}{pin}", "0".repeat(pin_digits.saturating_sub(pin.len()))))
+        Some(pin) if is_number(pin) && pin.len() < pin_digits => {
+            OldCode::parse(&format!("{written}{}", short_pin(pin, pin_digits, row.line, report)?))
         }
         Some(pin) => OldCode::parse(&format!("{written}{pin}")),
         None => Some(code.clone()),

@@ -200,6 +200,33 @@ async fn imported_tickets_admit_by_their_barcodes_and_appear_in_no_takings() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn tickets_do_not_reach_the_show_that_has_taken_their_hall() {
+    let (house, day) = (House::open().await, last_sunday(5));
+    let programme = format!("start,hall,film\n{day} 20:00,Hall 1,Paper Moons\n");
+    let planned = house.import("programme", &format!("{programme}{day} 12:00,Hall 2,Paper Moons\n")).await;
+    house.wait_for_shows(2).await;
+    let file = format!("barcode,start,hall,seat\n4711,{day} 20:00,Hall 1,A1\n");
+    assert_eq!(outcomes(&house.import("tickets", &file).await), ["created"]);
+
+    let path = format!("/v1/shows/{}/change-hall", planned["rows"][0]["id"].as_str().unwrap());
+    let to = json!({"hall_id": house.show(&planned, 1).await["hall_id"]});
+    assert_eq!(house.office.region.write("POST", &path, to).await.status, 200);
+    wait_until("the move is listed", async || house.count("shows WHERE view ? 'has_moved'").await == 1).await;
+    let successor = house.import("programme", &programme).await;
+    house.wait_for_shows(3).await;
+
+    assert_eq!(outcomes(&house.import("tickets", &file).await), ["open-question"]);
+    assert_eq!(
+        outcomes(&house.import("tickets?answers=moved-show:earlier-halls", &file).await),
+        ["moved-show"]
+    );
+    let corrected =
+        house.import("tickets?answers=moved-show:present-halls", &file.replace("Hall 1", "Hall 2")).await;
+    assert_eq!(outcomes(&corrected), ["unchanged"]);
+    assert_eq!(house.show(&successor, 0).await["availability"]["sold"], 0);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn imported_cards_pay_in_the_company_and_are_not_filled_again() {
     let mut house = House::open().await;
     let (cinema, other) = (house.cinema, new_cinema(&house.office).await);
@@ -208,9 +235,14 @@ async fn imported_cards_pay_in_the_company_and_are_not_filled_again() {
                 REX-0052;;5,00\nrex 0052;;6,00\nREX-0053;;-1,00\n";
     let expected =
         ["created", "created", "created", "no-balance", "repeated-code", "repeated-code", "invalid-value"];
-    let preview = house.import_into(other, "gift-cards?dry_run=true", file).await;
+    assert_eq!(
+        outcomes(&house.import_into(other, "gift-cards?dry_run=true", file).await)[1],
+        "open-question"
+    );
+    let cards = "gift-cards?answers=short-pin:with-zeros";
+    let preview = house.import_into(other, &format!("{cards}&dry_run=true"), file).await;
     assert_eq!(outcomes(&preview), expected, "{preview}");
-    assert_eq!(outcomes(&house.import_into(other, "gift-cards", file).await), expected);
+    assert_eq!(outcomes(&house.import_into(other, cards, file).await), expected);
     assert_eq!(outcomes(&house.import("gift-cards", file).await)[0], "card-of-other-cinema");
 
     let long = |tails: [u8; 3]| {
@@ -230,9 +262,9 @@ async fn imported_cards_pay_in_the_company_and_are_not_filled_again() {
     let paid = ann.send("POST", &pay, "p", json!({"method": "gift_card", "token": "rex0042"})).await;
     assert_eq!(paid.body["status"], "completed", "{}", paid.body);
 
-    assert_eq!(outcomes(&house.import_into(other, "gift-cards", file).await)[..3], ["unchanged"; 3]);
+    assert_eq!(outcomes(&house.import_into(other, cards, file).await)[..3], ["unchanged"; 3]);
     let later =
-        house.import_into(other, "gift-cards", &file.replace("25,00", "20,00").replace("7,50", "2,50")).await;
+        house.import_into(other, cards, &file.replace("25,00", "20,00").replace("7,50", "2,50")).await;
     assert_eq!(outcomes(&later)[..3], ["card-in-use", "updated", "unchanged"]);
     assert_eq!(house.look_up(&ann, "REX-0042").await.body["gift_card"]["balance"]["amount"], 1500);
     assert_eq!(house.count("movements WHERE kind = 'gift_card_sale'").await, 0);

@@ -11,7 +11,7 @@ use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
 use show::imports::{Barcode, OldSale, OldTicket, Placement, Unplaced, place};
 use show::{Command, Show};
-use tables::{Field, Outcome, Report, Row, RowReport};
+use tables::{Field, Outcome, Question, Report, Row, RowReport};
 
 use super::cells::{Codes, cell, quoted};
 use super::http::Import;
@@ -219,6 +219,12 @@ fn read(
         Ok(show) => Some(show).filter(|show| clock::now() < show.ends_at),
     };
     let show = show.ok_or_else(|| LeftOut::skipped("past-show", "the show is over"))?;
+    // Shows that begin together may have swapped halls since the file was written, and then only the film tells them apart.
+    let is_told_by_film = is_named(show, row) && !elsewhere.iter().any(|other| is_named(other, row));
+    let has_moved = |show: &&Planned| show.view["has_moved"] == true;
+    if !is_told_by_film && !elsewhere.is_empty() && (has_moved(&show) || elsewhere.iter().any(has_moved)) {
+        require_present_halls(starts_at, &schedule.local(starts_at), row, report)?;
+    }
     let title = show.view["title"].as_str().unwrap_or_default();
     if !cell(row, FILM.name).is_empty() && !is_named(show, row) {
         result.warnings.push(format!("the film of this show is {}", quoted(title)));
@@ -233,6 +239,17 @@ fn read(
     let category = Some(shortened(cell(row, "category"), 100)).filter(|name| !name.is_empty());
     let ticket = |seat| OldTicket { barcode: barcode.clone(), seat, category: category.clone() };
     Ok(((show.id, starts_at), seats.into_iter().map(ticket).collect()))
+}
+
+fn require_present_halls(at: Timestamp, local: &str, row: &Row, report: &mut Report) -> Result<(), LeftOut> {
+    let text = format!("A show at {local} has changed its hall. Which halls does the file name?");
+    let question = Question::new("moved-show", at.as_second(), row.line, local, text)
+        .choice("present-halls", "the present ones")
+        .choice("earlier-halls", "the earlier ones: leave these rows out");
+    if report.ask(question)? == "present-halls" {
+        return Ok(());
+    }
+    Err(LeftOut::refused("moved-show", "a show at this time has changed its hall; correct the hall"))
 }
 
 /// Other systems add versions to titles, as in `Paper Moons (3D)`.

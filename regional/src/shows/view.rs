@@ -36,6 +36,9 @@ pub struct ShowView {
     /// `true` if `runtime_min` was set for this show. Absent if it follows the film.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_own_runtime: bool,
+    /// `true` if the show had another hall or layout before. Otherwise absent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_moved: bool,
     /// Between the start and the film.
     pub advertising_min: u16,
     pub interval_min: u16,
@@ -154,6 +157,7 @@ impl ShowView {
             age_rating: facts.age_rating.clone(),
             runtime_min: facts.runtime_min,
             has_own_runtime: facts.has_own_runtime,
+            has_moved: show.plan.halls() > 1,
             advertising_min: details.advertising_min,
             interval_min: details.interval_min,
             cleaning_min: details.cleaning_min,

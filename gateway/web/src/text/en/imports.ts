@@ -54,10 +54,14 @@ const fields: Record<string, string> = {
 
 /** By the kind of question. The server's text applies to others. */
 const asked: Sentences = {
+  'short-pin': pin => `The PIN ${pin} is shorter than most. What is printed on the card?`,
+  'moved-show': time => `A show at ${time} has changed its hall. Which halls does the file name?`,
   'night-show': time => `A show after midnight is listed as ${time}. When does it start?`,
 };
 
 const choices: Sentences = {
+  'present-halls': () => 'The present ones',
+  'earlier-halls': () => 'The earlier ones: leave these rows out',
   'same-date': time => `${time}: the file has the calendar’s dates`,
   'next-date': time => `${time}: the file has the date of the evening before`,
   first: time => `${time}, before the clocks go back`,
