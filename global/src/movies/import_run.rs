@@ -12,7 +12,7 @@ use super::handlers::unless_duplicate;
 use super::matching::{self, Match, describe};
 use super::owners::{self, MAX_OWN_FILMS};
 use super::parse::{Film, List};
-use super::rules::{Facts, title_key};
+use super::rules::{Facts, natural_key, title_key};
 use super::store;
 use crate::app::App;
 use crate::fault::Result;
@@ -42,7 +42,11 @@ struct Writes {
 }
 
 /// The stored films that a chunk can mean, by the keys of their titles and by their external ids.
-struct Stored<'a>(HashMap<String, Vec<&'a Movie>>);
+struct Stored<'a> {
+    by_mark: HashMap<(Option<CompanyId>, String), Vec<&'a Movie>>,
+    /// The films of the shared catalogue by their natural keys.
+    shared: HashMap<String, &'a Movie>,
+}
 
 fn marks<'a>(titles: impl Iterator<Item = &'a str>, details: &Details) -> Vec<String> {
     let ids = details.external_ids.iter().map(|(database, id)| format!("{database}:{id}"));
@@ -51,19 +55,23 @@ fn marks<'a>(titles: impl Iterator<Item = &'a str>, details: &Details) -> Vec<St
 
 impl<'a> Stored<'a> {
     fn new(movies: &'a [Movie]) -> Self {
-        let mut by_mark: HashMap<String, Vec<&Movie>> = HashMap::new();
+        let mut by_mark: HashMap<_, Vec<&Movie>> = HashMap::new();
         for movie in movies {
             for mark in marks(std::iter::once(movie.title.as_str()), &movie.details) {
-                by_mark.entry(mark).or_default().push(movie);
+                by_mark.entry((movie.company_id, mark)).or_default().push(movie);
             }
         }
-        Self(by_mark)
+        let shared = movies.iter().filter(|movie| movie.company_id.is_none());
+        let shared = shared.map(|movie| (natural_key(&movie.title, movie.release_date), movie)).collect();
+        Self { by_mark, shared }
     }
 
+    /// Complete only up to [`MAX_NAMESAKES`] films.
     fn related(&self, facts: &Facts, owner: Option<CompanyId>) -> Vec<&'a Movie> {
         let marks = marks(std::iter::once(facts.title.as_str()), &facts.details);
-        let all = marks.iter().filter_map(|mark| self.0.get(mark)).flatten().copied();
-        let mut found: Vec<&Movie> = all.filter(|movie| movie.company_id == owner).collect();
+        let each = marks.into_iter().filter_map(|mark| self.by_mark.get(&(owner, mark)));
+        let mut found: Vec<&Movie> =
+            each.flat_map(|all| all.iter().copied().take(MAX_NAMESAKES + 1)).collect();
         found.sort_by_key(|movie| movie.id);
         found.dedup_by_key(|movie| movie.id);
         found
@@ -141,7 +149,11 @@ impl Run {
         for owner in self.owner.map(Some).into_iter().chain([None]) {
             let related = stored.related(&film.facts, owner);
             // Each row is compared with all of them, under the lock of the feed.
-            if self.owner.is_some() && related.len() > MAX_NAMESAKES {
+            if related.len() > MAX_NAMESAKES {
+                // The shared catalogue has no limit, so only title and date decide there.
+                if self.owner.is_none() {
+                    return Ok(stored.shared.get(&film.facts.natural_key()).copied());
+                }
                 let why = format!("more than {MAX_NAMESAKES} films have this title or id");
                 return Err(Refusal::new("too-many-films", why));
             }

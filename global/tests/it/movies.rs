@@ -262,3 +262,15 @@ async fn a_company_keeps_films_of_its_own() {
     assert_eq!(renamed.body["questions"][0]["choices"][0]["id"], shared.body["id"]);
     s.delete(&path(&own), ann).await.expect(204);
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn very_many_shared_films_of_one_title_are_told_apart_by_their_dates() {
+    let (_postgres, s) = start().await;
+    let root = s.token("root").await;
+    let list = |last: i32| {
+        (1900..last)
+            .fold("title,release_date".to_owned(), |file, year| format!("{file}\nNewsreel,{year}-06-01"))
+    };
+    assert_eq!(counts(&import(&s, &root, "text/csv", list(2020)).await.expect(200)), [120, 120, 0, 0, 0]);
+    assert_eq!(counts(&import(&s, &root, "text/csv", list(2021)).await.expect(200)), [121, 1, 0, 120, 0]);
+}
