@@ -4,7 +4,7 @@
 import { language } from '../text/language.ts';
 import { countries, localeOf } from './country.ts';
 
-let pageCurrency: string | undefined;
+export let pageCurrency: string | undefined;
 /** Sets the default on a page about one cinema. Lists of several cinemas pass the currency with each time. */
 export function setPageCurrency(currency: string | undefined, country?: string | null): void {
   pageCurrency = currency;

@@ -19,7 +19,7 @@ void test('a figure leads to its bookings, a distributor gets a schedule, and ow
   await workAt(page, cinema);
   await page.goto(`/staff/reports?from=${from}&to=${dayIn(3)}`);
   const [totals, dialog] = [page.locator('.totals'), page.getByRole('dialog')];
-  await totals.getByRole('button', { name: '30%' }).waitFor();
+  await totals.getByRole('button', { name: '30 %' }).waitFor();
   await totals.getByRole('button', { name: /37,50/ }).first().click();
   await dialog.getByRole('row', { name: new RegExp(`${reference}.*25,00`) }).waitFor();
   await dialog.getByRole('row', { name: /^Sum 37,50/ }).waitFor();

@@ -7,7 +7,6 @@ import type { Cinema, Money, Shift } from '../../api/types.ts';
 import { saveFile } from '../../customer/reservation/save-file.ts';
 import { seatList } from '../../order/places.ts';
 import { books as text } from '../../text/books.ts';
-import { locale } from '../../text/language.ts';
 import { Button } from '../../ui/button.tsx';
 import { useLoad, useSubmit } from '../../ui/hooks.ts';
 import { money } from '../../ui/money.ts';
@@ -16,6 +15,7 @@ import { Note } from '../frame/note.tsx';
 import { CloseShift, CorrectFloat } from '../frame/shift.tsx';
 import { isPlannerOfRegion } from '../frame/workplace.ts';
 import { type Column, isOfCinema, reportAddress, type ReportName, REPORTS, type Selection } from './book-reports.ts';
+import { figure } from './words.ts';
 
 const MAX_ROWS = 200;
 
@@ -58,7 +58,7 @@ export function Books({ cinema, from, to }: { cinema: Cinema; from: string; to: 
 function cell(column: Column, value: Row[Column]): string {
   if (value === null || value === undefined) return '–';
   if (typeof value === 'object') return money(value);
-  if (typeof value === 'number') return value.toLocaleString(locale);
+  if (typeof value === 'number') return figure(value);
   const raw = String(value);
   if (column === 'seats') return seatList(raw.split(', '));
   if (column.endsWith('_local')) return dateAndTime(raw);

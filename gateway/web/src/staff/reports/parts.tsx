@@ -4,10 +4,10 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 
 import { saveFile } from '../../customer/reservation/save-file.ts';
-import { locale } from '../../text/language.ts';
 import { reports as text } from '../../text/reports.ts';
 import { Button } from '../../ui/button.tsx';
 import { csv } from './csv.ts';
+import { figure } from './words.ts';
 
 const FIRST_ROWS = 12;
 
@@ -26,8 +26,8 @@ export function Change({ by, inPoints }: { by: number | undefined; inPoints?: bo
     <span class="change">
       <span aria-hidden="true">{by > 0 ? '▲ ' : by < 0 && '▼ '}</span>
       {inPoints
-        ? text.points((100 * by).toLocaleString(locale, options))
-        : by.toLocaleString(locale, { ...options, style: 'percent' })}
+        ? text.points(figure(100 * by, options))
+        : figure(by, { ...options, style: 'percent' })}
     </span>
   );
 }

@@ -1,7 +1,7 @@
 // Days and shares as the reports write them.
 
-import { locale } from '../../text/language.ts';
-import { format } from '../../ui/time.ts';
+import { localeOf } from '../../ui/country.ts';
+import { format, pageCurrency } from '../../ui/time.ts';
 import type { Days } from './periods.ts';
 
 export const dayText = (day: string): string =>
@@ -14,7 +14,11 @@ export const daysText = ({ from, to }: Days): string =>
 export const weekdayName = (weekday: number): string =>
   format(new Date(Date.UTC(2024, 0, weekday)), { weekday: 'long' });
 
-export const count = (value: number): string => value.toLocaleString(locale);
+/** In the format of the cinema's country, as the amounts beside it are. */
+export const figure = (value: number, options?: Intl.NumberFormatOptions): string =>
+  value.toLocaleString(localeOf(pageCurrency), { numberingSystem: 'latn', ...options });
+
+export const count = (value: number): string => figure(value);
 
 export const percent = (share: number | undefined): string =>
-  share?.toLocaleString(locale, { style: 'percent', maximumFractionDigits: 1 }) ?? '–';
+  typeof share === 'number' ? figure(share, { style: 'percent', maximumFractionDigits: 1 }) : '–';
