@@ -4,7 +4,7 @@ use common::CompanyId;
 use jiff::tz::TimeZone;
 use serde_json::{Value, json};
 
-use super::{data, id_of};
+use super::{data, id_of, items};
 use crate::api::{Api, encode};
 
 /// A cinema of the data file that exists on the platform.
@@ -84,8 +84,4 @@ fn general_seats(row: &Value) -> Vec<String> {
         .filter(|seat| seat["type"] != "accessible" && seat["type"] != "companion")
         .filter_map(|seat| seat["seat"].as_str().map(str::to_owned))
         .collect()
-}
-
-fn items(list: &Value) -> impl Iterator<Item = &Value> {
-    list.as_array().into_iter().flatten()
 }

@@ -7,7 +7,7 @@ use anyhow::Context;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use serde_json::Value;
 
-use super::{IMPORTED_FILE, PARALLEL, data, id_of, plan};
+use super::{IMPORTED_FILE, PARALLEL, data, id_of, items, plan};
 use crate::api::{Api, encode};
 use crate::import;
 use crate::launcher::{Progress, Run};
@@ -72,7 +72,7 @@ async fn find(api: &Api, films: &[data::Film]) -> anyhow::Result<Vec<Value>> {
                     && movie["runtime_min"].is_i64()
                     && movie["company_id"].is_null()
             };
-            anyhow::Ok(movies["items"].as_array().into_iter().flatten().find(is_it).cloned())
+            anyhow::Ok(items(&movies["items"]).find(is_it).cloned())
         })
         .buffered(PARALLEL)
         .try_collect()
@@ -99,7 +99,7 @@ pub async fn import_all(api: &Api, run: &Run, folder: &Path, progress: &Progress
             let search = format!("/v1/movies?q={}&limit=20", encode(last));
             loop {
                 let found = api.get(&search).await?;
-                if found["items"].as_array().into_iter().flatten().any(|m| m["title"] == last) {
+                if items(&found["items"]).any(|m| m["title"] == last) {
                     break;
                 }
                 if Instant::now() >= deadline {

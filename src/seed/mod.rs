@@ -142,3 +142,7 @@ fn id_of(response: &Value) -> anyhow::Result<String> {
         .map(str::to_owned)
         .with_context(|| format!("a response without an id: {response}"))
 }
+
+fn items(list: &Value) -> impl Iterator<Item = &Value> {
+    list.as_array().into_iter().flatten()
+}

@@ -17,7 +17,7 @@ use crate::api::Api;
 const MOST_SEATS: usize = 90;
 const CATEGORIES: [&str; 6] = ["adult", "adult", "adult", "adult", "child", "senior"];
 
-/// Sells a show's tickets in three orders. Every order delays the start, so those at the counter have many groups each.
+/// Sells a show's tickets in two orders. Every order delays the start, so the one at the counter has many groups.
 pub async fn sell(staff: &Api, visitors: &[Api], venue: &Venue, id: &str, show: &Show) -> anyhow::Result<()> {
     let mut hasher = DefaultHasher::new();
     (venue.seed, show.hall, show.starts_at).hash(&mut hasher);
@@ -25,19 +25,16 @@ pub async fn sell(staff: &Api, visitors: &[Api], venue: &Venue, id: &str, show: 
     let is_weekend = matches!(show.date.weekday(), Weekday::Friday | Weekday::Saturday | Weekday::Sunday);
     let percent = if is_weekend { random.random_range(25..60) } else { random.random_range(8..30) };
     let groups = audience(&venue.halls[show.hall], percent, &mut random);
-    let (online, rest) = groups.split_at(groups.len().min(2));
-    let (by_card, for_cash) = rest.split_at(rest.len() / 2);
+    let (online, counter) = groups.split_at(groups.len().min(2));
 
     let card = json!({"method": "card", "token": "tok_ok"});
     if let Some(visitor) = visitors.choose(&mut random) {
         buy(visitor, id, json!({"seats": online.concat()}), &card).await?;
     }
-    for (groups, payment) in [(by_card, card), (for_cash, json!({"method": "cash"}))] {
-        let items = [json!({"code": "popcorn", "quantity": groups.len().min(5)})];
-        if !groups.is_empty() {
-            buy(staff, id, json!({"seats": groups.concat(), "items": items, "guest": true}), &payment)
-                .await?;
-        }
+    if !counter.is_empty() {
+        let payment = if show.date.day() % 2 == 0 { card } else { json!({"method": "cash"}) };
+        let items = [json!({"code": "popcorn", "quantity": counter.len().min(5)})];
+        buy(staff, id, json!({"seats": counter.concat(), "items": items, "guest": true}), &payment).await?;
     }
     Ok(())
 }

@@ -14,8 +14,6 @@ use crate::api::Api;
 /// A show that starts sooner is too late to sell.
 const NOTICE: SignedDuration = SignedDuration::from_mins(10);
 const DAY: SignedDuration = SignedDuration::from_hours(24);
-/// A past day has one evening show in each of this many halls, which keeps the start short.
-const PAST_HALLS: usize = 2;
 
 pub struct Show {
     /// The position in [`Venue::halls`].
@@ -34,11 +32,11 @@ pub fn coming(venue: &Venue, films: &[Film], now: Timestamp, days: u32) -> Vec<S
     shows.filter(|show| show.starts_at >= now + NOTICE).collect()
 }
 
-/// The few shows that a past day has, within 24 hours from `now`.
+/// The shows within 24 hours from `now`. A past day has only one, which keeps the start short; the halls take turns.
 pub fn of_past_day(venue: &Venue, films: &[Film], now: Timestamp) -> Vec<Show> {
     let today = now.to_zoned(venue.zone.clone()).date();
     let dates = today.series(1.day()).take(2);
-    let each = dates.flat_map(|date| (0..venue.halls.len().min(PAST_HALLS)).map(move |hall| (date, hall)));
+    let each = dates.map(|date| (date, usize::from(date.day().unsigned_abs()) % venue.halls.len()));
     let is_in_the_evening = |show: &Show| show.starts_at.to_zoned(venue.zone.clone()).hour() >= 17;
     each.filter_map(|(date, hall)| of_day(venue, films, date, hall).into_iter().find(is_in_the_evening))
         .filter(|show| !show.is_draft && (now + NOTICE..now + NOTICE + DAY).contains(&show.starts_at))
@@ -124,7 +122,7 @@ mod tests {
             let first =
                 "2026-10-20T00:00:00Z".parse::<Timestamp>().unwrap() + SignedDuration::from_hours(hour);
             let shows = (0..10).flat_map(|day| of_past_day(&venue(), &films(), first + DAY * day));
-            let dates: Vec<Date> = shows.filter(|show| show.hall == 0).map(|show| show.date).collect();
+            let dates: Vec<Date> = shows.map(|show| show.date).collect();
             assert!((9..=11).contains(&dates.len()), "{dates:?}");
             assert!(dates.windows(2).all(|pair| pair[0].tomorrow().unwrap() == pair[1]), "{dates:?}");
         }
