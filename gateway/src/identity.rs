@@ -30,10 +30,15 @@ impl Caller {
     pub fn of(peer: SocketAddr, headers: &HeaderMap, trusted: &[Network], authority: &Authority) -> Self {
         let actor = bearer(headers).and_then(|token| authority.authenticate(token).ok());
         let is_staff = actor.as_ref().is_some_and(|a| a.claims.roles.iter().any(|r| r.role != "customer"));
+        // A device has limits of its own, so one that was stolen cannot use up those of its last cashier.
+        let device = bearer(headers)
+            .filter(|_| actor.is_none())
+            .and_then(|token| authority.device_claims(token)?.ok());
+        let device = device.map(|claims| UserId(claims.device.0));
         Self {
             address: client_address(peer, headers, trusted),
-            user: actor.as_ref().map(Actor::user),
-            is_staff,
+            user: actor.as_ref().map(Actor::user).or(device),
+            is_staff: is_staff || device.is_some(),
             region: actor.and_then(|a| a.claims.region.clone()),
         }
     }

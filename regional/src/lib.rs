@@ -12,11 +12,15 @@
 mod api;
 pub mod app;
 pub mod audit;
+mod baskets;
+mod cashiers;
 pub mod cinemas;
 mod commands;
 pub mod companies;
 pub mod config;
 mod contacts;
+mod devices;
+mod door;
 mod exchanges;
 pub mod feature;
 pub mod forward;

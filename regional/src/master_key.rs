@@ -3,6 +3,7 @@
 use common::seal::SealingKey;
 use migrations::Schema;
 
+use crate::cashiers::PIN_KEY;
 use crate::config::Config;
 use crate::global_feed::MONTH_KEYS;
 use crate::tickets::keys;
@@ -13,9 +14,11 @@ pub async fn reseal(config: &Config) -> anyhow::Result<u64> {
     Schema::Regional.check(&pool).await?;
     let key = SealingKey::master(&config.master_key).map_err(anyhow::Error::msg)?;
     let mut resealed = 0;
-    for (table, column, context) in
-        [("ticket_keys", "sealed", keys::CONTEXT), ("feed_state", "month_keys", MONTH_KEYS)]
-    {
+    for (table, column, context) in [
+        ("ticket_keys", "sealed", keys::CONTEXT),
+        ("feed_state", "month_keys", MONTH_KEYS),
+        ("cashiers", "pin_key", PIN_KEY),
+    ] {
         resealed += migrations::reseal(&pool, &key, table, column, &format!("'{context}'")).await?;
     }
     Ok(resealed)

@@ -11,7 +11,7 @@ use crate::app::{App, AppDeps, Hooks, States};
 use crate::feature::Feature;
 use crate::record_kinds::Kinds;
 use crate::{
-    audit, cinemas, companies, exchanges, forward, gift_codes, guests, hall_removal, halls, imports,
+    audit, cinemas, companies, door, exchanges, forward, gift_codes, guests, hall_removal, halls, imports,
     journals, means, movies, notices, operators, payments, price_cards, problems, programme, projection,
     rebuild, records, reports, reservations, search_keys, shifts, shows, tickets,
 };
@@ -35,9 +35,13 @@ pub const FEATURES: &[Feature] = &[
     exchanges::FEATURE,
     payments::FEATURE,
     tickets::FEATURE,
+    door::FEATURE,
     imports::FEATURE,
     guests::FEATURE,
     shifts::FEATURE,
+    crate::baskets::FEATURE,
+    crate::cashiers::FEATURE,
+    crate::devices::FEATURE,
     operators::FEATURE,
     reports::FEATURE,
     notices::FEATURE,
@@ -101,6 +105,7 @@ impl Hooks for FeatureHooks {
     }
 
     async fn show_reconciled(&self, app: &App, show: ShowId) -> Result<(), LeaderError> {
+        crate::baskets::reconcile(app, show, common::clock::now()).await;
         gift_codes::return_vouchers(app, show).await
     }
 }

@@ -269,6 +269,29 @@ pub struct Customer {
     /// empty: none
     #[prost(string, tag = "4")]
     pub phone: ::prost::alloc::string::String,
+    #[prost(bool, tag = "5")]
+    pub email_verified: bool,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct DescribedCashiers {
+    #[prost(message, repeated, tag = "1")]
+    pub cashiers: ::prost::alloc::vec::Vec<Cashier>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Cashier {
+    #[prost(string, tag = "1")]
+    pub user_id: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub name: ::prost::alloc::string::String,
+    /// JSON, as in an access token; none while the account is disabled
+    #[prost(string, tag = "3")]
+    pub roles: ::prost::alloc::string::String,
+    /// the `ver` claim
+    #[prost(int64, tag = "4")]
+    pub version: i64,
+    /// 32 bytes; secret
+    #[prost(bytes = "bytes", tag = "5")]
+    pub pin_key: ::prost::bytes::Bytes,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct FindCustomersRequest {
@@ -1239,6 +1262,31 @@ pub mod customers_client {
                 .insert(GrpcMethod::new("marquee.feed.v1.Customers", "Find"));
             self.inner.unary(req, path, codec).await
         }
+        /// The staff who sign in with a PIN, whom regions do store. Otherwise like `Describe`.
+        pub async fn cashiers(
+            &mut self,
+            request: impl tonic::IntoRequest<super::DescribeCustomersRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::DescribedCashiers>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/marquee.feed.v1.Customers/Cashiers",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("marquee.feed.v1.Customers", "Cashiers"));
+            self.inner.unary(req, path, codec).await
+        }
     }
 }
 /// Generated server implementations.
@@ -1267,6 +1315,14 @@ pub mod customers_server {
             &self,
             request: tonic::Request<super::FindCustomersRequest>,
         ) -> std::result::Result<tonic::Response<super::FoundCustomers>, tonic::Status>;
+        /// The staff who sign in with a PIN, whom regions do store. Otherwise like `Describe`.
+        async fn cashiers(
+            &self,
+            request: tonic::Request<super::DescribeCustomersRequest>,
+        ) -> std::result::Result<
+            tonic::Response<super::DescribedCashiers>,
+            tonic::Status,
+        >;
     }
     /// Who the customers with an account are, for the staff of regions. Only regional processes may call it, and they store
     /// nothing of what it returns.
@@ -1421,6 +1477,51 @@ pub mod customers_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = FindSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/marquee.feed.v1.Customers/Cashiers" => {
+                    #[allow(non_camel_case_types)]
+                    struct CashiersSvc<T: Customers>(pub Arc<T>);
+                    impl<
+                        T: Customers,
+                    > tonic::server::UnaryService<super::DescribeCustomersRequest>
+                    for CashiersSvc<T> {
+                        type Response = super::DescribedCashiers;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::DescribeCustomersRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as Customers>::cashiers(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = CashiersSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(

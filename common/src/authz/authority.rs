@@ -7,7 +7,8 @@ use std::sync::{Arc, OnceLock, RwLock};
 use arc_swap::{ArcSwap, ArcSwapOption};
 use jiff::Timestamp;
 
-use super::claims::Actor;
+use super::claims::{Actor, RoleGrant};
+use super::device::{self, DeviceClaims};
 use super::jwt::{JwkSet, Keys, TokenError};
 use super::policy::{Policy, domain};
 use super::region_token::RegionKeys;
@@ -26,6 +27,12 @@ struct Revocations {
     sessions: HashMap<SessionId, i64>,
     /// The lowest valid `ver` claim, and the unix time after which the entry can be dropped.
     users: HashMap<UserId, (i64, i64)>,
+}
+
+impl Revocations {
+    fn outdate(&self, user: UserId, version: i64) -> bool {
+        self.users.get(&user).is_some_and(|(min, _)| version < *min)
+    }
 }
 
 /// Why a bearer token was refused.
@@ -141,21 +148,38 @@ impl Authority {
             self.verifier.load().verify(token, &self.issuer, self.expiry_time(), self.region_keys.get())?;
         let revoked = self.revoked.read().expect("no code panics while holding it");
         let session_ended = revoked.sessions.contains_key(&claims.sid);
-        let outdated = revoked.users.get(&claims.sub).is_some_and(|(min, _)| claims.ver < *min);
-        if session_ended || outdated { Err(TokenFault::Revoked) } else { Ok(Actor { claims }) }
+        let outdated = revoked.outdate(claims.sub, claims.ver);
+        if session_ended || outdated { Err(TokenFault::Revoked) } else { Ok(Actor { claims, station: None }) }
+    }
+
+    /// Whether the account has changed since it had this `ver` claim.
+    pub fn is_outdated(&self, user: UserId, version: i64) -> bool {
+        self.revoked.read().expect("no code panics while holding it").outdate(user, version)
+    }
+
+    /// What a region has signed for a device, which proves no right. `None` for other tokens.
+    pub fn device_claims(&self, token: &str) -> Option<Result<DeviceClaims, TokenError>> {
+        device::verify(token, &self.issuer, self.region_keys.get()?)
     }
 
     /// Whether one of the actor's roles allows `action` on `resource` in all of `region`, so for every company. `None` is
     /// for resources that belong to no region.
     pub fn may(&self, actor: &Actor, region: Option<&RegionName>, resource: &str, action: &str) -> bool {
         let Some(policy) = &*self.policy.load() else { return false };
-        roles_allow(policy, &actor.claims.roles, region, resource, action)
+        actor.station.is_none() && roles_allow(policy, &actor.claims.roles, region, resource, action)
     }
 
     /// Whether one of the actor's roles allows `action` on `resource` at `place`.
     pub fn may_at(&self, actor: &Actor, place: &Place, resource: &str, action: &str) -> bool {
+        actor.can_have(resource, action)
+            && actor.station.is_none_or(|station| place.cinema == Some(station.cinema))
+            && self.grants_allow(&actor.claims.roles, place, resource, action)
+    }
+
+    /// As [`Self::may_at`], for somebody who is not the caller.
+    pub fn grants_allow(&self, grants: &[RoleGrant], place: &Place, resource: &str, action: &str) -> bool {
         let Some(policy) = &*self.policy.load() else { return false };
-        scope::allow_at(policy, &actor.claims.roles, place, resource, action)
+        scope::allow_at(policy, grants, place, resource, action)
     }
 
     /// The policy in force, once it has been received.
@@ -171,17 +195,18 @@ impl Authority {
 
     /// Whether one of the actor's roles allows `action` on `resource` in at least one region, company or cinema.
     pub fn may_somewhere(&self, actor: &Actor, resource: &str, action: &str) -> bool {
-        actor.claims.roles.iter().any(|grant| {
-            let Some(policy) = &*self.policy.load() else { return false };
-            scope::gives_in(policy, grant, grant.region.as_ref(), resource, action)
-        })
+        actor.can_have(resource, action)
+            && actor.claims.roles.iter().any(|grant| {
+                let Some(policy) = &*self.policy.load() else { return false };
+                scope::gives_in(policy, grant, grant.region.as_ref(), resource, action)
+            })
     }
 }
 
 /// Whether one of these roles allows `action` on `resource` in all of `region`, so for every company.
 pub fn roles_allow(
     policy: &Policy,
-    roles: &[super::RoleGrant],
+    roles: &[RoleGrant],
     region: Option<&RegionName>,
     resource: &str,
     action: &str,

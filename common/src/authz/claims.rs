@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use super::device::Station;
 use crate::{CinemaId, CompanyId, RegionName, ReservationId, SessionId, UserId};
 
 /// A role, granted everywhere, or only in one region, company or cinema.
@@ -80,10 +81,17 @@ pub struct Claims {
 #[derive(Clone, Debug)]
 pub struct Actor {
     pub claims: Arc<Claims>,
+    /// Only for a caller at an enrolled device.
+    pub station: Option<Station>,
 }
 
 impl Actor {
     pub fn user(&self) -> UserId {
         self.claims.sub
+    }
+
+    /// False for a right that the caller's device does not have, whatever the roles are.
+    pub(super) fn can_have(&self, resource: &str, action: &str) -> bool {
+        self.station.is_none_or(|station| station.job.includes(resource, action))
     }
 }

@@ -9,8 +9,9 @@ use axum::extract::{FromRequestParts, MatchedPath, RawPathParams, Request};
 use http::request::Parts;
 use http::{Method, header};
 
-use super::authority::Authority;
+use super::authority::{Authority, TokenFault};
 use super::claims::{Actor, RoleGrant};
+use super::device::Devices;
 use super::policy::Policy;
 use super::refusals::{NO_TOKEN, refused};
 use super::scope::{self, Locator, Place, Right};
@@ -50,6 +51,8 @@ pub struct Permissions {
     for_one_order: &'static [(&'static str, &'static str)],
     /// Without it, no id in a path has a cinema.
     locator: Option<Box<dyn Locator>>,
+    /// Without it, the tokens of devices are invalid.
+    devices: Option<Box<dyn Devices>>,
 }
 
 impl Permissions {
@@ -62,7 +65,13 @@ impl Permissions {
     ) -> Self {
         let table = table.iter().map(|(method, path, permission)| ((*path, *method), *permission)).collect();
         let regions = Arc::new(move || regions.clone());
-        Self { service_region, regions, table, for_one_order: &[], locator: None }
+        Self { service_region, regions, table, for_one_order: &[], locator: None, devices: None }
+    }
+
+    /// Accepts the tokens that `devices` confirms.
+    #[must_use]
+    pub fn with_devices(self, devices: impl Devices + 'static) -> Self {
+        Self { devices: Some(Box::new(devices)), ..self }
     }
 
     /// Lets grants for one company or cinema apply to the resources that `locator` knows.
@@ -109,6 +118,27 @@ impl Permissions {
     fn of(&self, method: &Method, path: &str) -> Option<Permission> {
         let method = if *method == Method::HEAD { "GET" } else { method.as_str() };
         self.stated(method, path)
+    }
+
+    /// The account or the device whose token this is.
+    async fn actor(&self, authority: &Authority, token: &str) -> Result<Actor, Problem> {
+        let actor = match (authority.authenticate(token), &self.devices) {
+            (Err(fault), Some(devices)) => match authority.device_claims(token) {
+                Some(Ok(claims)) => devices.confirm(claims).await?.ok_or(TokenFault::Revoked),
+                Some(Err(error)) => Err(error.into()),
+                None => Err(fault),
+            },
+            (actor, _) => actor,
+        };
+        actor.map_err(|fault| {
+            refused(fault.name(), "", "");
+            Problem::unauthorized(fault.to_string())
+        })
+    }
+
+    fn is_closed_to_device(&self, actor: &Actor, method: &Method, path: &str) -> bool {
+        let at_device = actor.station.zip(self.devices.as_ref());
+        at_device.is_some_and(|(station, devices)| !devices.opens(station.job, method.as_str(), path))
     }
 
     fn region_of(&self, params: &RawPathParams) -> Option<RegionName> {
@@ -183,6 +213,11 @@ impl Authorized {
         self.actor.as_ref().map(Actor::user).or(self.operator)
     }
 
+    /// Whether the caller is at an enrolled device, which names its cashier but does not open that account.
+    pub fn is_device(&self) -> bool {
+        self.actor.as_ref().is_some_and(|actor| actor.station.is_some())
+    }
+
     /// The only order that the caller may see, if the session does not open the whole account.
     pub fn only_order(&self) -> Option<ReservationId> {
         self.actor.as_ref()?.claims.reservation_id
@@ -203,7 +238,7 @@ impl Authorized {
             guests: Vec::new(),
             ..super::Claims::clone(own)
         };
-        Some(Self { actor: Some(Actor { claims: Arc::new(claims) }), ..self.clone() })
+        Some(Self { actor: Some(Actor { claims: Arc::new(claims), station: None }), ..self.clone() })
     }
 
     /// Whether the route is for the owner of the resource in its path, and no role allows the caller to use it.
@@ -393,12 +428,15 @@ async fn check(
         refused(NO_TOKEN, "", "");
         no_token()
     })?;
-    let actor = authority.authenticate(token).map_err(|fault| {
-        refused(fault.name(), "", "");
-        Problem::unauthorized(fault.to_string())
-    })?;
+    let actor = permissions.actor(authority, token).await?;
+    let pattern = path.as_ref().map_or("", MatchedPath::as_str);
+    if permission == Permission::SignedIn
+        && permissions.is_closed_to_device(&actor, request.method(), pattern)
+    {
+        return Err(Problem::forbidden());
+    }
     if actor.claims.reservation_id.is_some() && !matches!(permission, Permission::OwnerOr(..)) {
-        let route = (request.method().as_str(), path.as_ref().map_or("", MatchedPath::as_str));
+        let route = (request.method().as_str(), pattern);
         if !permissions.for_one_order.iter().any(|open| open.0 == route.0 && open.1 == route.1) {
             return Err(one_order_only());
         }
@@ -411,7 +449,8 @@ async fn check(
             let (mut grants, region) = (actor.claims.roles.iter(), place.region.as_ref());
             grants.any(|grant| scope::gives_in(&policy, grant, region, resource, action))
         };
-        authority.may_somewhere(&actor, resource, action) || authority.policy().is_some_and(gives_here)
+        authority.may_somewhere(&actor, resource, action)
+            || (actor.can_have(resource, action) && authority.policy().is_some_and(gives_here))
     };
     let by_role = match permission {
         Permission::Public | Permission::SignedIn => false,
@@ -435,6 +474,10 @@ async fn check(
         {
             refused("role", resource, action);
             Err(forbidden(Some(&actor)))
+        }
+        // A device owns nothing, not even the orders of its cashier.
+        Permission::OwnerOr(resource, _) if !by_role && actor.station.is_some() => {
+            Err(authorized(Some(actor), false).not_owner(resource))
         }
         _ => Ok(Authorized { place, ..authorized(Some(actor), by_role) }),
     }

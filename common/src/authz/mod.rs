@@ -8,6 +8,7 @@
 
 pub mod authority;
 pub mod claims;
+pub mod device;
 pub mod jwt;
 pub mod layer;
 pub mod policy;

@@ -13,6 +13,8 @@ use std::str::FromStr;
 
 use data_encoding::{Encoding, Specification};
 use jiff::Timestamp;
+use jiff::civil::Date;
+use jiff::tz::Offset;
 use serde::de::Visitor;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use sha2::{Digest, Sha256};
@@ -304,6 +306,8 @@ global_id!(/// An entry of the audit log.
     AuditId, "aud");
 global_id!(/// The days on which a cinema mails its return to a distributor.
     ReturnScheduleId, "rts");
+global_id!(/// An enrolled till or scanner.
+    DeviceId, "dev");
 regional_id!(/// A cinema: a building with halls.
     CinemaId, "cin");
 regional_id!(/// A hall of a cinema.
@@ -324,6 +328,8 @@ show_bound_id!(/// A gift card or a voucher. Its journal is a book ([`CinemaId::
     GiftCodeId, "gft");
 show_bound_id!(/// One use of a voucher in a show.
     RedemptionId, "rdm");
+show_bound_id!(/// One sale at a till. Its journal is that of a business day ([`CinemaId::day`]).
+    BasketId, "bsk");
 
 impl CompanyId {
     /// The company that every platform has.
@@ -342,11 +348,16 @@ impl CompanyId {
 const POSTERS_MARK: u8 = 0xd0;
 const CINEMA_MARK: u8 = 0xe0;
 const BOOK_MARK: u8 = 0xf0;
+/// The id of a business day is a UUID of version 8 whose time is the start of its date in UTC. So it lies in the partition
+/// of its year, like a show.
+const DAY_VERSION: u8 = 0x80;
+const DAY_MILLIS: i64 = 86_400_000;
 
 /// What a journal is about. Every journal has a [`ShowId`], which tells its kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum JournalKind {
     Show,
+    Day(Date),
     Book(CinemaId),
     Cinema(CinemaId),
     Posters,
@@ -361,6 +372,16 @@ impl CinemaId {
     /// The journal of the cinema's records: its own data, halls, price card, till and shifts.
     pub fn journal(self) -> ShowId {
         self.marked(CINEMA_MARK)
+    }
+
+    /// The journal of the cinema's baskets on a business day.
+    pub fn day(self, date: Date) -> ShowId {
+        let millis = Offset::UTC.to_timestamp(date.into()).map_or(0, |at| at.as_millisecond().max(0));
+        let mut bytes = self.to_bytes();
+        bytes[6..14].copy_from_slice(&Sha256::digest(self.to_bytes())[..8]);
+        bytes[..6].copy_from_slice(&millis.to_be_bytes()[2..]);
+        bytes[6] = DAY_VERSION | (bytes[6] & 0x0f);
+        ShowId::from_bytes(bytes)
     }
 
     fn marked(self, mark: u8) -> ShowId {
@@ -387,8 +408,20 @@ impl ShowId {
             POSTERS_MARK => JournalKind::Posters,
             CINEMA_MARK => JournalKind::Cinema(CinemaId::from_bytes(bytes)),
             BOOK_MARK => JournalKind::Book(CinemaId::from_bytes(bytes)),
-            _ => JournalKind::Show,
+            _ => self.date().map_or(JournalKind::Show, JournalKind::Day),
         }
+    }
+
+    fn date(self) -> Option<Date> {
+        let millis = (self.0.as_u128() >> 80) as i64;
+        if self.to_bytes()[6] & 0xf0 != DAY_VERSION || millis % DAY_MILLIS != 0 {
+            return None;
+        }
+        Some(Offset::UTC.to_datetime(Timestamp::from_millisecond(millis).ok()?).date())
+    }
+
+    pub fn is_day(self) -> bool {
+        matches!(self.kind(), JournalKind::Day(_))
     }
 
     pub fn is_show(self) -> bool {
@@ -479,6 +512,7 @@ mod tests {
         for (id, kind) in [
             (ShowId::new(&eu()), JournalKind::Show),
             (cinema.book(), JournalKind::Book(cinema)),
+            (cinema.day(Date::constant(2026, 12, 31)), JournalKind::Day(Date::constant(2026, 12, 31))),
             (cinema.journal(), JournalKind::Cinema(cinema)),
             (ShowId::posters(&eu()), JournalKind::Posters),
         ] {

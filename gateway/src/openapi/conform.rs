@@ -21,6 +21,7 @@ const TAGS: [(&str, &str); 15] = [
     ("payments", "Payments and refunds"),
     ("tickets", "Tickets and their check-in"),
     ("shifts", "Cash at the counter"),
+    ("devices", "Enrolled tills and scanners, and the PINs of cashiers"),
     ("reports", "What a cinema has sold"),
     ("regions", "The regions, and the one that serves the caller"),
     ("operators", "For the operators of the platform"),

@@ -141,6 +141,14 @@ pub async fn find(db: &impl GenericClient, id: UserId) -> Result<Option<Account>
     Ok(row.as_ref().map(Account::from_row))
 }
 
+/// Those that are not deleted.
+pub async fn find_all(db: &impl GenericClient, users: &[UserId]) -> Result<Vec<Account>> {
+    let ids: Vec<Uuid> = users.iter().map(|user| user.0).collect();
+    let rows =
+        db::rows(db, select_account!("WHERE u.id = ANY($1) AND u.deleted_at IS NULL"), &[&ids]).await?;
+    Ok(rows.iter().map(Account::from_row).collect())
+}
+
 /// As [`find`], and locks the account against changes until the transaction ends.
 pub async fn find_for_update(db: &impl GenericClient, id: UserId) -> Result<Option<Account>> {
     // A statement that has waited for the lock sees the new row, but still the old roles. So another one reads.

@@ -2,8 +2,9 @@
 //! (`Customers` in `common/proto/feed.proto`). The region decides which staff may see what.
 //!
 //! Invariant: regions store none of it, so an erased account is unreadable and unfindable everywhere at once. No term of
-//! a search is logged.
+//! a search is logged. The exception is staff with a PIN (`cashiers`).
 
+mod cashiers;
 mod store;
 
 use std::time::Duration;
@@ -11,7 +12,7 @@ use std::time::Duration;
 use common::UserId;
 use common::proto::feed::customers_server::Customers;
 use common::proto::feed::{
-    DescribeCustomersRequest, DescribedCustomers, FindCustomersRequest, FoundCustomers,
+    DescribeCustomersRequest, DescribedCashiers, DescribedCustomers, FindCustomersRequest, FoundCustomers,
 };
 use common::search_terms::MAX_LOOKED_UP;
 use common::tasks::Task;
@@ -42,6 +43,15 @@ pub struct Server {
 }
 
 impl Server {
+    fn asked_for(&self, request: Request<DescribeCustomersRequest>) -> Result<Vec<UserId>, Status> {
+        self.require_regional(&request)?;
+        let ids = request.into_inner().user_ids;
+        if ids.len() > MAX_DESCRIBED {
+            return Err(Status::invalid_argument(format!("send at most {MAX_DESCRIBED} ids")));
+        }
+        Ok(ids.iter().filter_map(|id| id.parse().ok()).collect())
+    }
+
     fn require_regional<T>(&self, request: &Request<T>) -> Result<(), Status> {
         if self.tls.caller(request).is(names::REGIONAL) {
             return Ok(());
@@ -62,15 +72,18 @@ impl Customers for Server {
         &self,
         request: Request<DescribeCustomersRequest>,
     ) -> Result<Response<DescribedCustomers>, Status> {
-        self.require_regional(&request)?;
-        let ids = request.into_inner().user_ids;
-        if ids.len() > MAX_DESCRIBED {
-            return Err(Status::invalid_argument(format!("send at most {MAX_DESCRIBED} ids")));
-        }
-        let users: Vec<UserId> = ids.iter().filter_map(|id| id.parse().ok()).collect();
+        let users = self.asked_for(request)?;
         let db = self.app.db().await.map_err(unavailable)?;
         let customers = store::describe(&db, &users).await.map_err(unavailable)?;
         Ok(Response::new(DescribedCustomers { customers }))
+    }
+
+    async fn cashiers(
+        &self,
+        request: Request<DescribeCustomersRequest>,
+    ) -> Result<Response<DescribedCashiers>, Status> {
+        let cashiers = cashiers::describe(&self.app, &self.asked_for(request)?).await.map_err(unavailable)?;
+        Ok(Response::new(DescribedCashiers { cashiers }))
     }
 
     async fn find(&self, request: Request<FindCustomersRequest>) -> Result<Response<FoundCustomers>, Status> {

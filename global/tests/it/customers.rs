@@ -68,3 +68,22 @@ async fn accounts_are_found_and_described_until_they_are_erased() {
     assert!(describe(&s, &ann).await.is_empty());
     assert_eq!(count("deleted_at IS NOT NULL AND search_terms IS NULL").await, 1);
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_cashier_keeps_the_key_of_the_pin_but_has_no_roles_while_disabled() {
+    let (_postgres, s) = start().await;
+    let (ann, bob, root) = (s.sign_up("ann").await, s.sign_up("bob").await, s.token("root").await);
+    let cashier = async |user: &str| {
+        let request = DescribeCustomersRequest { user_ids: vec![user.to_owned()] };
+        client(&s).cashiers(request).await.unwrap().into_inner().cashiers.pop()
+    };
+    let before = cashier(&ann).await.unwrap();
+    assert_eq!(before.roles, r#"[{"role":"customer"}]"#);
+    assert_ne!(before.pin_key, cashier(&bob).await.unwrap().pin_key);
+    s.post(&format!("/v1/users/{ann}/disable"), &root, json!({})).await.expect(200);
+    let after = cashier(&ann).await.unwrap();
+    assert_eq!((after.roles.as_str(), &after.pin_key), ("[]", &before.pin_key));
+    assert!(after.version > before.version);
+    s.delete("/v1/me", &s.token("bob").await).await.expect(204);
+    assert_eq!(cashier(&bob).await, None);
+}

@@ -34,6 +34,7 @@ pub fn router(app: &App) -> anyhow::Result<(Router, OpenApi)> {
     let permissions = Permissions::new(Some(app.region().clone()), Vec::new(), &permissions())
         .with_regions(app.engine.regions.clone())
         .with_locator(locator::Cinemas(app.clone()))
+        .with_devices(crate::devices::Enrolled(app.clone()))
         .open_to_one_order(&[("GET", "/v1/reservations")]);
     let routes = routes().route_layer(from_fn_with_state(app.clone(), crate::guests::act_for_guest));
     let (router, document) = build(routes, app.authority().clone(), permissions)?;

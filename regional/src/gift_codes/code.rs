@@ -22,7 +22,7 @@ impl Code {
         }
     }
 
-    pub(super) fn random() -> Self {
+    pub fn random() -> Self {
         Self(rand::random::<[u8; LENGTH]>().map(|byte| SYMBOLS[usize::from(byte) % SYMBOLS.len()]))
     }
 

@@ -38,7 +38,7 @@ pub(super) async fn command(
     let may = |action| authorized.may_here("reservation", action);
     let by_staff = may("cancel");
     let is_guest = is_for_guest(body, access::may_sell(authorized))?;
-    if !is_guest && !may("create") {
+    if !is_guest && (!may("create") || authorized.is_device()) {
         return Err(Problem::forbidden().into());
     }
     let customer = (!is_guest).then_some(actor);

@@ -23,7 +23,7 @@ fn select(is_search: bool) -> String {
           WHERE (item.customer = $1 OR ($10::uuid[] IS NOT NULL AND item.customer = ANY($10))
                  OR ($2::text[] IS NULL AND item.seller = $1)
                  OR ($2 IS NOT NULL AND {is_search} AND (s.home = ANY($2) OR s.cinema_id = ANY($9))))
-            AND ($3::text IS NULL OR item.reference = $3)"
+            AND ($3::text IS NULL OR item.reference = $3) AND NOT is_business_day(s.hall_id)"
     )
 }
 
@@ -51,6 +51,7 @@ pub(super) async fn own(
         let show = ShowId(row.get("show_id"));
         let is_own = |customer| customer == me || authorized.guests().contains(&UserId(customer));
         (row.get::<_, Option<uuid::Uuid>>("customer").is_some_and(is_own)
+            && !authorized.is_device()
             && is_in_scope(&authorized, show, row.get("own")))
             || sellable.contains(cinema(row))
             || readable.contains(cinema(row))

@@ -19,6 +19,8 @@ const DECISIONS: &[(&str, &str)] = &[
     ("PUT /v1/cinemas/{id}/return-schedules/{schedule}", "only the schedules of that cinema"),
     ("DELETE /v1/cinemas/{id}/return-schedules/{schedule}", "only the schedules of that cinema"),
     ("POST /v1/cinemas/{id}/return-schedules/{schedule}/send", "only the schedules of that cinema"),
+    ("DELETE /v1/cinemas/{id}/devices/{device}", "only the devices of that cinema"),
+    ("DELETE /v1/cinemas/{id}/pins/{user}", "only the PINs of that cinema"),
     ("POST /v1/shows", "the handler requires the right in the hall's cinema"),
     ("GET /v1/cinemas/{id}/shows", "the handler adds drafts and private shows by the rights in that cinema"),
     ("GET /v1/reservations", "filtered by `Reach`"),

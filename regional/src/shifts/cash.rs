@@ -1,4 +1,4 @@
-//! Cash as a means of payment. It changes hands at the counter, so its payments and refunds need no call.
+//! Cash and the separate card terminal as means of payment. Staff move the money, so payments and refunds need no call.
 //! A refund that nobody hands out never gets here, because the show records it as owed when it begins.
 
 use common::Problem;
@@ -16,7 +16,7 @@ pub struct Cash;
 #[tonic::async_trait]
 impl Means for Cash {
     fn check_token(&self, _: &str) -> Result<(), Problem> {
-        Err(Problem::invalid("token", "must be absent if `method` is `cash`"))
+        Err(Problem::invalid("token", "must be absent if `method` is `cash` or `terminal`"))
     }
 
     /// The journal entry that starts the payment also completes it.

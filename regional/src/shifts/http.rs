@@ -12,12 +12,15 @@ use serde::Deserialize;
 use serde_json::json;
 use utoipa::ToSchema;
 
-use super::model::{Moved, Shift};
+use super::drawer::Drawer;
+use super::model::Shift;
 use super::records::{CashMode, Closing, ShiftRecord};
+use super::totals::{self, Moved};
 use super::{lookup, till};
 use crate::app::{App, db_failed};
 use crate::audit::Line;
 use crate::commands::RequestOrigin;
+use crate::journals;
 use crate::records::{self, Change};
 use crate::reports::catch_up;
 
@@ -35,17 +38,27 @@ pub(super) struct NewShift {
 pub(super) struct ShiftClosing {
     /// The cash in the drawer, including the float.
     counted: Amount,
+    /// The card terminal's own total for the shift, less its refunds. It can be negative.
+    terminal_counted: Option<Amount>,
 }
 
-fn minor(field: &str, amount: Amount, currency: Currency) -> Result<i64, Problem> {
+pub(super) fn minor(field: &str, amount: Amount, currency: Currency) -> Result<i64, Problem> {
     let minor = amount.minor(currency).filter(|minor| (0..=MAX_AMOUNT).contains(minor));
     minor.ok_or_else(|| {
         Problem::invalid(field, format!("must be 0 to {MAX_AMOUNT} minor units of {currency}"))
     })
 }
 
+fn terminal_total(app: &App, amount: Amount, currency: Currency) -> Result<i64, Problem> {
+    app.require_version(journals::VERSION)?;
+    let minor = amount.minor(currency).filter(|minor| (-MAX_AMOUNT..=MAX_AMOUNT).contains(minor));
+    minor.ok_or_else(|| {
+        Problem::invalid("terminal_counted", format!("must be within {MAX_AMOUNT} minor units of {currency}"))
+    })
+}
+
 /// The present time as the table stores it.
-fn now() -> Result<Timestamp, Problem> {
+pub(super) fn now() -> Result<Timestamp, Problem> {
     Timestamp::from_microsecond(clock::now().as_microsecond()).map_err(Problem::internal)
 }
 
@@ -60,7 +73,7 @@ async fn opening_time(app: &App, cinema: CinemaId, cashier: UserId) -> Result<Ti
 }
 
 /// The line names the cinema's home region, wherever the change is made.
-fn audit_line(
+pub(super) fn audit_line(
     app: &App,
     actor: Option<UserId>,
     origin: &RequestOrigin,
@@ -77,7 +90,7 @@ fn write(cinema: CinemaId, record: ShiftRecord, line: Line) -> (Change, Shift) {
     (Change::default().put(record).audit(line.after(json!(shift))), shift)
 }
 
-async fn current(app: &App, id: ShiftId) -> Result<ShiftRecord, Problem> {
+pub(super) async fn current(app: &App, id: ShiftId) -> Result<ShiftRecord, Problem> {
     lookup::local(app, id).await?.ok_or_else(|| Problem::not_found("shift"))
 }
 
@@ -106,7 +119,7 @@ pub(super) async fn open(
     let id = lookup::new_id(cinema);
     let line = audit_line(&app, Some(cashier), &origin, "shift.open", id)?;
     let decide = || async {
-        let till::Till { cash, currency, shift } = till::get(&app, cinema, Some(cashier)).await?;
+        let till::Till { cash, currency, shift, .. } = till::get(&app, cinema, Some(cashier)).await?;
         let opening_float = minor("opening_float", body.opening_float, currency)?;
         match shift {
             _ if cash == CashMode::Off => Err(till::cash_is_off()),
@@ -163,7 +176,7 @@ pub(super) async fn correct(
 /// Close a shift
 ///
 /// Records the expected and the counted cash, which cannot be changed afterwards. Cashiers close their own shifts, and
-/// managers any. A repetition with the same amount returns the same result.
+/// managers any. A repetition with the same amounts returns the same result.
 #[utoipa::path(
     post, path = "/v1/shifts/{id}/close", tag = "shifts", operation_id = "close_shift",
     params(("id" = ShiftId, Path)),
@@ -183,29 +196,34 @@ pub(super) async fn close(
     Json(body): Json<ShiftClosing>,
 ) -> Result<Json<Shift>, Problem> {
     let by = authorized.user().ok_or_else(Problem::forbidden)?;
-    let (cinema, found) = lookup::find(&app, id).await?;
-    if by != found.cashier && !authorized.may_here("cinema", "write") {
-        return Err(Problem::not_found("shift"));
-    }
+    let (cinema, found) = lookup::find_for(&app, &authorized, id).await?;
+    let terminal_counted =
+        body.terminal_counted.map(|total| terminal_total(&app, total, found.currency)).transpose()?;
     let counted = minor("counted", body.counted, found.currency)?;
     let mut shift = Shift::of(cinema, found);
     if found.closing.is_none() {
         // The sum can take seconds, so it stands outside the decision, which other changes of the cinema repeat.
         let at = now()?.max(found.opened_at);
         catch_up::for_closing(&app, cinema, &(found.opened_at..at)).await?;
-        let Moved { amount, rounding } = shift.moved(&app, at).await?;
+        let Moved { totals, rounding } = totals::moved(&app, &shift, at).await?;
         let line = audit_line(&app, Some(by), &origin, "shift.close", id)?;
+        let keeps_drawer = records::are_replicated(&app);
         let decide = || async {
             let record = current(&app, id).await?;
             if record.closing.is_some() {
                 return Ok((Change::default(), Shift::of(cinema, record)));
             }
-            let closing = Closing { at, by, expected: record.opening_float + amount, counted, rounding };
-            Ok(write(cinema, ShiftRecord { closing: Some(closing), ..record }, line.clone()))
+            let drawer = Drawer { totals: Some(totals), terminal_counted, ..Drawer::of(&app, id).await? };
+            let expected = drawer.expected(record.opening_float, &totals);
+            let closing = Some(Closing { at, by, expected, counted, rounding });
+            let (change, shift) = write(cinema, ShiftRecord { closing, ..record }, line.clone());
+            Ok((if keeps_drawer { change.put(drawer) } else { change }, shift))
         };
         shift = records::change(&app, cinema, decide).await?;
     }
-    if shift.counted.is_some_and(|recorded| recorded.amount == counted) {
+    if shift.counted.is_some_and(|recorded| recorded.amount == counted)
+        && Drawer::of(&app, id).await?.terminal_counted == terminal_counted
+    {
         Ok(Json(shift))
     } else {
         Err(Problem::conflict("wrong-state", "the shift is already closed"))

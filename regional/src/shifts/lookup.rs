@@ -3,6 +3,7 @@
 //! A shift's id ends like that of its cinema. So it names the cinema's home region wherever the shift was opened, and a
 //! region that does not have the shift yet knows which journal to wait for.
 
+use common::authz::Authorized;
 use common::{CinemaId, Problem, ShiftId, clock};
 use uuid::Uuid;
 
@@ -52,4 +53,15 @@ pub async fn cinema_of(app: &App, id: ShiftId) -> Result<Option<CinemaId>, Probl
 pub(super) async fn find(app: &App, id: ShiftId) -> Result<(CinemaId, ShiftRecord), Problem> {
     let cinema = cinema_of(app, id).await?.ok_or_else(|| records::elsewhere(app, id.home_tag(), "shift"))?;
     Ok((cinema, records::read(app, cinema, "shift", || local(app, id)).await?))
+}
+
+/// As [`find`], for the shift's cashier and for managers.
+pub(super) async fn find_for(
+    app: &App,
+    authorized: &Authorized,
+    id: ShiftId,
+) -> Result<(CinemaId, ShiftRecord), Problem> {
+    let (cinema, found) = find(app, id).await?;
+    let is_allowed = authorized.is(Some(found.cashier)) || authorized.may_here("cinema", "write");
+    if is_allowed { Ok((cinema, found)) } else { Err(Problem::not_found("shift")) }
 }

@@ -5,15 +5,19 @@
 //! Invariants: a cashier has at most one open shift in a cinema, and a closed shift never changes.
 
 mod cash;
+mod cash_movements;
+mod drawer;
 mod http;
 mod lookup;
 mod model;
 mod problems;
 mod records;
 mod report;
+mod statement;
 #[cfg(test)]
 mod tests;
 mod till;
+mod totals;
 mod used_tickets;
 
 use common::authz::Permission;
@@ -32,7 +36,7 @@ pub const FEATURE: Feature = Feature {
     routes,
     permissions: PERMISSIONS,
     problems: problems::CODES,
-    records: &[kind::<TillRecord>(), kind::<ShiftRecord>()],
+    records: &[kind::<TillRecord>(), kind::<ShiftRecord>(), kind::<drawer::Drawer>()],
     ..Feature::NONE
 };
 
@@ -40,6 +44,8 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/cinemas/{id}/till", Permission::Role("payment", "cash")),
     ("PUT", "/v1/cinemas/{id}/till", Permission::Role("cinema", "write")),
     ("POST", "/v1/cinemas/{id}/shifts", Permission::Role("payment", "cash")),
+    ("GET", "/v1/shifts/{id}", Permission::Role("payment", "cash")),
+    ("POST", "/v1/shifts/{id}/cash-movements", Permission::Role("payment", "cash")),
     ("PATCH", "/v1/shifts/{id}", Permission::Role("cinema", "write")),
     ("POST", "/v1/shifts/{id}/close", Permission::Role("payment", "cash")),
     ("GET", "/v1/cinemas/{id}/reports/shifts", Permission::Role("report", "read")),
@@ -51,7 +57,8 @@ fn routes() -> OpenApiRouter<App> {
     OpenApiRouter::new()
         .routes(routes!(till::read, till::change))
         .routes(routes!(http::open))
-        .routes(routes!(http::correct))
+        .routes(routes!(statement::read, http::correct))
+        .routes(routes!(cash_movements::record))
         .routes(routes!(http::close))
         .routes(routes!(report::shifts))
         .routes(routes!(report::unassigned_cash))

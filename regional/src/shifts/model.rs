@@ -4,17 +4,10 @@ use common::{CinemaId, Money, Problem, ShiftId, UserId};
 use jiff::Timestamp;
 use serde::Serialize;
 use tokio_postgres::Row;
-use tokio_postgres::types::ToSql;
 use utoipa::ToSchema;
 
 use super::records::ShiftRecord;
-use crate::app::{App, db_failed};
 use crate::reports::movements::MoneyMovement;
-
-/// The cash that a cashier ($2) moved in one currency ($3) from $4 until $5.
-const CASH: &str = "
-SELECT coalesce(sum(amount), 0)::bigint, coalesce(sum(rounding), 0)::bigint FROM movements
- WHERE cinema_id = $1 AND cashier = $2 AND currency = $3 AND at >= $4 AND at < $5";
 
 /// A period in which one cashier is responsible for a drawer. The fields from `closed_at` on are null while it is open.
 #[derive(Serialize, ToSchema)]
@@ -27,20 +20,13 @@ pub struct Shift {
     pub opening_float: Money,
     pub closed_at: Option<Timestamp>,
     pub closed_by: Option<UserId>,
-    /// The float, plus the cash that the cashier took, less the cash that the cashier refunded.
+    /// The float, plus the cash that the cashier took or put in, less the cash that was refunded or taken out.
     pub expected: Option<Money>,
     /// What rounding to the smallest coin has added to the cash. It is part of `expected`.
     pub rounding: Option<Money>,
     pub counted: Option<Money>,
     /// `counted` less `expected`: negative if cash is missing.
     pub difference: Option<Money>,
-}
-
-/// The cash that a cashier took less the cash that the cashier refunded, in minor units.
-#[derive(Clone, Copy)]
-pub struct Moved {
-    pub amount: i64,
-    pub rounding: i64,
 }
 
 impl Shift {
@@ -74,14 +60,5 @@ impl Shift {
 
     pub fn is_open_at(&self, at: Timestamp) -> bool {
         self.opened_at <= at && self.closed_at.is_none_or(|closed_at| at < closed_at)
-    }
-
-    /// The cash of the shift until this time. The caller waits for the movements.
-    pub async fn moved(&self, app: &App, until: Timestamp) -> Result<Moved, Problem> {
-        let (client, currency) = (app.db().await?, self.opening_float.currency);
-        let parameters: [&(dyn ToSql + Sync); 5] =
-            [&self.cinema_id.0, &self.cashier.0, &currency.as_str(), &self.opened_at, &until];
-        let row = client.query_one(CASH, &parameters).await.map_err(db_failed)?;
-        Ok(Moved { amount: row.get(0), rounding: row.get(1) })
     }
 }

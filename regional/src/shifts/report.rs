@@ -8,35 +8,27 @@ use axum::response::Response;
 use common::authz::Authorized;
 use common::http::{Page, Path, Query};
 use common::problem::ProblemDetails;
-use common::{CinemaId, Money, Problem, UserId, clock};
+use common::{CinemaId, Problem, UserId, clock};
 use futures::{StreamExt, TryStreamExt, stream};
 use jiff::Timestamp;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::model::Shift;
+use super::statement::ShiftStatement;
 use super::used_tickets::{self, UsedCancellation};
 use crate::app::{App, db_failed};
+use crate::cashiers;
 use crate::reports::age::Age;
 use crate::reports::movements::{self, MoneyMovement, Selection};
 use crate::reports::output::{ReportRow, respond, respond_in_parts};
 use crate::reports::period::Period;
 use crate::reports::{catch_up, daily, scope};
-use crate::shows::view::{business_date, local_text};
 
 #[derive(Serialize, ToSchema)]
 pub(super) struct ReportedShift {
     #[serde(flatten)]
-    shift: Shift,
-    cinema_name: String,
-    /// The business day on which the shift was opened.
-    #[schema(example = "2026-12-18")]
-    business_date: String,
-    #[schema(example = "2026-12-18T16:00:00+01:00")]
-    opened_at_local: String,
-    closed_at_local: Option<String>,
-    /// Cash of the shift that `expected` lacks, because its record arrived from another region after the closing.
-    late: Option<Money>,
+    statement: ShiftStatement,
     /// The number of tickets in `used_cancellations`.
     used_tickets_canceled: i64,
     /// What the cashier canceled, exchanged or refunded during the shift after the tickets were scanned.
@@ -46,7 +38,10 @@ pub(super) struct ReportedShift {
 impl ReportRow for ReportedShift {
     const COLUMNS: &'static str = "cinema_name business_date id cashier opened_at_local closed_at_local closed_by \
                                    opening_float expected counted difference late";
-    const LATER_COLUMNS: &'static str = "rounding used_tickets_canceled";
+    const LATER_COLUMNS: &'static str = "rounding used_tickets_canceled cashier_name cash_sales cash_refunds \
+                                         owed_cash_handed_out put_in taken_out terminal_sales terminal_refunds \
+                                         terminal_expected terminal_counted terminal_difference \
+                                         sales_without_tickets gift_card_sales cancellations";
 }
 
 async fn overlapping(app: &App, cinema: CinemaId, span: &Range<Timestamp>) -> Result<Vec<Shift>, Problem> {
@@ -89,25 +84,16 @@ pub(super) async fn shifts(
         let end =
             found.iter().map(|shift| shift.closed_at.unwrap_or_else(clock::now)).fold(first, Timestamp::max);
         let used = used_tickets::read(&app, &cinema, &(first..end)).await?;
+        let users: Vec<UserId> = found.iter().map(|shift| shift.cashier).collect();
+        let names = cashiers::names(&app, &users).await?;
         for shift in found {
-            let late = match shift.closed_at.zip(shift.expected) {
-                Some((closed_at, Money { amount, currency })) => {
-                    let moved = shift.moved(&app, closed_at).await?;
-                    Some(Money::new(shift.opening_float.amount + moved.amount - amount, currency))
-                }
-                None => None,
-            };
+            let name = names.get(&shift.cashier).cloned();
             let own = used.iter().filter(|used| used.cashier == shift.cashier && shift.is_open_at(used.at));
             let used_cancellations: Vec<UsedCancellation> = own.cloned().collect();
             items.push(ReportedShift {
-                cinema_name: cinema.name.clone(),
-                business_date: business_date(shift.opened_at, &cinema.zone),
-                opened_at_local: local_text(shift.opened_at, &cinema.zone),
-                closed_at_local: shift.closed_at.map(|at| local_text(at, &cinema.zone)),
-                late,
+                statement: ShiftStatement::of(&app, &cinema, shift, name).await?,
                 used_tickets_canceled: used_cancellations.iter().map(|used| used.tickets).sum(),
                 used_cancellations,
-                shift,
             });
         }
     }

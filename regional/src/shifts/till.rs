@@ -3,11 +3,11 @@
 use axum::extract::State;
 use common::authz::Authorized;
 use common::http::{Json, Path};
-use common::{CinemaId, Currency, PaymentId, Problem, ReservationId, ShowId, UserId, clock};
+use common::{CinemaId, Currency, PaymentId, Problem, ReservationId, ShiftId, ShowId, UserId, clock};
 use engine::leaders::ShowHandle;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use show::{CashFlow, CommandRequest, Decision, Event, Handout, Settler, Show, decide};
+use show::{CashFlow, CommandRequest, Decision, Event, Handout, Method, Settler, Show, decide};
 use utoipa::ToSchema;
 
 use super::model::Shift;
@@ -23,6 +23,8 @@ pub(super) struct Till {
     pub currency: Currency,
     /// The caller's open shift.
     pub shift: Option<Shift>,
+    /// The shift that the caller closed last, within a week.
+    pub last_shift_id: Option<ShiftId>,
 }
 
 #[derive(Deserialize, ToSchema)]
@@ -33,7 +35,9 @@ pub(super) struct TillSettings {
 }
 
 const TILL: &str = "
-SELECT c.currency AS cinema_currency, coalesce(t.cash, 'on') AS cash, s.*
+SELECT c.currency AS cinema_currency, coalesce(t.cash, 'on') AS cash, s.*,
+       (SELECT id FROM shifts WHERE cinema_id = $1 AND cashier = $2 AND closed_at > now() - interval '7 days'
+         ORDER BY closed_at DESC, id DESC LIMIT 1) AS last_shift
   FROM cinemas c LEFT JOIN tills t ON t.cinema_id = c.id
   LEFT JOIN shifts s ON s.cinema_id = c.id AND s.cashier = $2 AND s.closed_at IS NULL
  WHERE c.id = $1";
@@ -50,6 +54,7 @@ async fn find(app: &App, cinema: CinemaId, cashier: Option<UserId>) -> Result<Op
         cash: serde_json::from_value(row.get::<_, &str>("cash").into()).map_err(db_failed)?,
         currency: row.get::<_, &str>("cinema_currency").parse().map_err(db_failed)?,
         shift: row.get::<_, Option<uuid::Uuid>>("id").map(|_| Shift::stored(&row)).transpose()?,
+        last_shift_id: row.get::<_, Option<uuid::Uuid>>("last_shift").map(ShiftId),
     }))
 }
 
@@ -118,43 +123,53 @@ pub async fn check_command(app: &App, show: ShowId, request: &CommandRequest) ->
         };
         (show.plan.facts.cinema, sources)
     });
-    if includes_cash(app, sources).await { check_cash(app, cinema, request.by, flow).await } else { Ok(()) }
+    // The card terminal needs a shift as cash does. Like a refund, it is allowed where the cinema takes no cash.
+    let flow =
+        if sources.iter().all(|source| matches!(source, Source::Terminal)) { CashFlow::Out } else { flow };
+    if is_at_counter(app, sources).await { check_cash(app, cinema, request.by, flow).await } else { Ok(()) }
 }
 
-/// Whether cash paid for a part of the reservation, directly or through exchanged tickets.
+/// Whether cash or the card terminal paid for a part of the reservation, directly or through exchanged tickets.
 pub async fn is_paid_in_cash(app: &App, handle: &ShowHandle, id: ReservationId) -> bool {
     let sources: Vec<Source> = handle.read(|show| {
         let Some(reservation) = show.reservations.get(&id) else { return Vec::new() };
         show.claimed_payments(&reservation).filter_map(|payment| source_of(show, payment.id)).collect()
     });
-    includes_cash(app, sources).await
+    is_at_counter(app, sources).await
 }
 
-/// Money that is cash, or may be.
+/// Money that counts for a shift, or may.
 #[derive(Clone, Copy)]
 enum Source {
     Cash,
+    Terminal,
     /// The value of this reservation's exchanged tickets. Its refund goes to the payments of that reservation.
     Exchanged(ReservationId),
 }
 
+impl Source {
+    fn of(method: Method) -> Option<Self> {
+        method.is_at_counter().then_some(if method.facts().is_cash { Self::Cash } else { Self::Terminal })
+    }
+}
+
 fn moved_by(show: &Show, event: &Event) -> Option<Source> {
     if let Event::PaymentStarted { method, amount, .. } = event {
-        return (method.facts().is_cash && *amount > 0).then_some(Source::Cash);
+        return Source::of(*method).filter(|_| *amount > 0);
     }
-    if let Event::RefundedManually { cash, .. }
-    | Event::HandoutReversed { handout: Handout { cash, .. }, .. } = event
+    if let Event::RefundedManually { payment, cash, .. }
+    | Event::HandoutReversed { payment, handout: Handout { cash, .. }, .. } = event
     {
-        return cash.map(|_| Source::Cash);
+        let terminal = || source_of(show, *payment).filter(|source| matches!(source, Source::Terminal));
+        return cash.map(|_| Source::Cash).or_else(terminal);
     }
     source_of(show, event.facts().refunded_payment()?)
 }
 
 fn source_of(show: &Show, id: PaymentId) -> Option<Source> {
     let payment = show.payments.get(&id)?;
-    let method = payment.method.facts();
-    match method.settler {
-        Settler::Provider | Settler::Counter | Settler::Book => method.is_cash.then_some(Source::Cash),
+    match payment.method.facts().settler {
+        Settler::Provider | Settler::Counter | Settler::Book => Source::of(payment.method),
         Settler::OldShow => {
             let reservation = show.reservation_of(&payment);
             show.trade_in(&reservation).map(|trade_in| Source::Exchanged(trade_in.reservation))
@@ -163,7 +178,7 @@ fn source_of(show: &Show, id: PaymentId) -> Option<Source> {
 }
 
 /// Follows exchanges back to the original payments. Each step leads to an older reservation, so the loop ends.
-async fn includes_cash(app: &App, mut sources: Vec<Source>) -> bool {
+async fn is_at_counter(app: &App, mut sources: Vec<Source>) -> bool {
     while let Some(source) = sources.pop() {
         let Source::Exchanged(old) = source else { return true };
         // The counter must continue to work while the old show is led elsewhere, or has no leader.

@@ -67,6 +67,10 @@ impl BoxOffice {
 }
 
 impl Caller<'_> {
+    pub fn with_token(&self, token: &str) -> Self {
+        Self { authorization: format!("Bearer {token}"), ..*self }
+    }
+
     /// The same account in a session that opens only this reservation.
     pub fn for_one_order(&self, reservation: &str) -> Self {
         let token = self.office.region.changed_token(self.account, "customer", "eu", |claims| {

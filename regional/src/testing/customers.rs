@@ -1,9 +1,11 @@
 //! The accounts of the fake of `global`.
 
 use common::UserId;
+use common::authz::RoleGrant;
 use common::proto::feed::customers_server::Customers;
 use common::proto::feed::{
-    Customer, DescribeCustomersRequest, DescribedCustomers, FindCustomersRequest, FoundCustomers,
+    Cashier, Customer, DescribeCustomersRequest, DescribedCashiers, DescribedCustomers, FindCustomersRequest,
+    FoundCustomers,
 };
 use common::search_terms;
 use tonic::{Request, Response, Status};
@@ -17,8 +19,31 @@ impl FakeGlobal {
             name: name.into(),
             email: email.into(),
             phone: String::new(),
+            email_verified: false,
         };
         self.inner.customers.lock().unwrap().push(customer);
+    }
+
+    pub fn confirm_addresses(&self) {
+        self.inner.customers.lock().unwrap().iter_mut().for_each(|customer| customer.email_verified = true);
+    }
+
+    pub fn set_cashier(&self, user: UserId, name: &str, roles: &[RoleGrant], version: i64) {
+        let (user_id, roles) = (user.to_string(), serde_json::json!(roles).to_string());
+        let mut cashiers = self.inner.cashiers.lock().unwrap();
+        cashiers.retain(|cashier| cashier.user_id != user_id);
+        cashiers.push(Cashier {
+            user_id,
+            name: name.into(),
+            roles,
+            version,
+            pin_key: user.0.as_bytes().repeat(2).into(),
+        });
+    }
+
+    /// From now on, requests for cashiers fail.
+    pub fn withhold_cashiers(&self) {
+        *self.inner.withholds_cashiers.lock().unwrap() = true;
     }
 
     pub fn erase_customers(&self) {
@@ -35,6 +60,18 @@ impl Customers for FeedService {
         let mut customers = self.0.customers.lock().unwrap().clone();
         customers.retain(|customer| request.get_ref().user_ids.contains(&customer.user_id));
         Ok(Response::new(DescribedCustomers { customers }))
+    }
+
+    async fn cashiers(
+        &self,
+        request: Request<DescribeCustomersRequest>,
+    ) -> Result<Response<DescribedCashiers>, Status> {
+        if *self.0.withholds_cashiers.lock().unwrap() {
+            return Err(Status::unavailable("away"));
+        }
+        let mut cashiers = self.0.cashiers.lock().unwrap().clone();
+        cashiers.retain(|cashier| request.get_ref().user_ids.contains(&cashier.user_id));
+        Ok(Response::new(DescribedCashiers { cashiers }))
     }
 
     async fn find(&self, request: Request<FindCustomersRequest>) -> Result<Response<FoundCustomers>, Status> {

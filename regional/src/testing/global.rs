@@ -40,6 +40,8 @@ pub(super) struct FeedState {
     pub companies: Mutex<Vec<String>>,
     pub announced_versions: Mutex<Vec<u32>>,
     pub customers: Mutex<Vec<Customer>>,
+    pub cashiers: Mutex<Vec<common::proto::feed::Cashier>>,
+    pub withholds_cashiers: Mutex<bool>,
     pub notices: Mutex<Vec<Notice>>,
     pub confirmations: Mutex<Vec<ConfirmationRequest>>,
     pub returns: Mutex<Vec<ReturnRequest>>,

@@ -80,6 +80,7 @@ const RULES: &[(&str, &str, &str)] = &[
     ("employee", "ticket", "read"),
     ("employee", "check_in", "create"),
     ("employee", "show", "block"),
+    ("employee", "show", "delay"),
     ("employee", "show", "cancel"),
 ];
 
@@ -152,7 +153,8 @@ impl TestRegion {
         let url = global.map_or("http://127.0.0.1:1".to_owned(), |g| g.url.clone());
         let payments = Payments { webhook_secret, ..Payments::default() };
         let regions = vec![region("eu"), region("us")];
-        let config = Config { region: region("eu"), regions, payments, ..Config::default() };
+        let master_key = Secret::new("the master key of a test");
+        let config = Config { region: region("eu"), regions, payments, master_key, ..Config::default() };
         let months = MonthKeys::default();
         let queue = ProjectionQueue::new(config.notices);
         let engine = Engine::start(Deps {
@@ -170,7 +172,13 @@ impl TestRegion {
             provider,
             metrics: Metrics::new(&prometheus::Registry::new()).unwrap(),
         };
-        let app = crate::wiring::app(deps, SigningKey::generate());
+        // The registry would publish this key.
+        let ticket_key = SigningKey::generate();
+        let public = *ticket_key.public();
+        authority.trust_regions(Arc::new(move |tag| {
+            Vec::from_iter((tag == region("eu").tag()).then_some(public))
+        }));
+        let app = crate::wiring::app(deps, ticket_key);
         crate::journals::without_registry(&app);
         let (router, document) = crate::api::router(&app).unwrap();
         Self { router, document, app, months, key, _database: database }

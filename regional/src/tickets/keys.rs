@@ -1,14 +1,20 @@
 //! The keys that sign and verify tickets, and the claims of a ticket's token.
 
-use common::authz::jwt::{Jwk, JwkSet, Keys, SigningKey, TokenError};
+use common::authz::device::{self, DeviceClaims};
+use common::authz::jwt::{Jwk, JwkSet, Keys, SigningKey};
 use common::authz::{Claims, region_token};
 use common::proto::registry::TicketKey;
 use common::seal::SealingKey;
-use common::{ShowId, TicketId};
+use common::{ReservationId, ShowId, TicketId};
 use deadpool_postgres::Pool;
 use raft::client::RegistryView;
+use ring::signature::Ed25519KeyPair;
 use serde::{Deserialize, Serialize};
 
+use super::short_code::{self, Subject};
+
+/// The platform version from which every region reads short codes.
+pub const SHORT_CODES: u32 = 3;
 const TYPE: &str = "ticket+jwt";
 const AUDIENCE: &str = "marquee-ticket";
 /// The context for which the ticket key is encrypted.
@@ -28,12 +34,15 @@ pub struct TicketClaims {
 pub struct TicketKeys {
     issuer: String,
     own: SigningKey,
+    /// The same key, for short codes.
+    pair: Ed25519KeyPair,
     view: RegistryView,
 }
 
 impl TicketKeys {
     pub fn new(issuer: String, own: SigningKey, view: RegistryView) -> Self {
-        Self { issuer, own, view }
+        let pair = Ed25519KeyPair::from_pkcs8(own.pkcs8()).expect("`SigningKey` has parsed it");
+        Self { issuer, own, pair, view }
     }
 
     /// The token of a ticket. It is the same each time.
@@ -48,28 +57,53 @@ impl TicketKeys {
         self.own.sign(TYPE, &claims)
     }
 
+    /// The access token of a till or a scanner.
+    pub fn device_token(&self, claims: &DeviceClaims) -> String {
+        self.own.sign(device::TYPE, claims)
+    }
+
     /// The access token of a guest of this region.
     pub fn guest_token(&self, claims: &Claims) -> String {
         self.own.sign(region_token::TYPE, claims)
     }
 
-    /// Verifies a token that any region of this platform may have signed, and returns its claims.
-    pub fn verify(&self, token: &str) -> Result<TicketClaims, TokenError> {
-        Keys::from_jwks(&self.public()).verify(token, TYPE, &self.issuer, AUDIENCE)
+    /// The short code of a ticket; its token while a region may be unable to read that.
+    pub fn short_code(&self, ticket: TicketId, seat: &str) -> String {
+        if self.view.version() < SHORT_CODES {
+            return self.token(ticket, seat);
+        }
+        short_code::of_ticket(&self.pair, ticket, seat)
+    }
+
+    pub fn group_code(&self, reservation: ReservationId, tickets: usize) -> String {
+        short_code::of_group(&self.pair, reservation, tickets)
+    }
+
+    /// What a token or a short code names, if a region of this platform has signed it.
+    pub fn verify(&self, text: &str) -> Option<Subject> {
+        if !text.contains('.') {
+            return short_code::verify(text, &self.public_keys());
+        }
+        let claims: TicketClaims =
+            Keys::from_jwks(&self.public()).verify(text, TYPE, &self.issuer, AUDIENCE).ok()?;
+        Some(Subject::Ticket(claims.sub))
     }
 
     /// The public keys of all regions, for scanners that work offline.
     pub fn public(&self) -> JwkSet {
-        let mut keys = vec![Jwk::ed25519(self.own.public())];
+        JwkSet { keys: self.public_keys().iter().map(Jwk::ed25519).collect() }
+    }
+
+    fn public_keys(&self) -> Vec<[u8; 32]> {
+        let mut keys = vec![*self.own.public()];
         for key in self.view.regions().into_iter().flat_map(|region| region.ticket_keys) {
-            if let Ok(public) = <[u8; 32]>::try_from(key.public_key.as_slice()) {
-                let jwk = Jwk::ed25519(&public);
-                if !keys.contains(&jwk) {
-                    keys.push(jwk);
-                }
+            if let Ok(public) = <[u8; 32]>::try_from(key.public_key.as_slice())
+                && !keys.contains(&public)
+            {
+                keys.push(public);
             }
         }
-        JwkSet { keys }
+        keys
     }
 }
 

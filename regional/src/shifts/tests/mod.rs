@@ -2,6 +2,7 @@
 
 mod copies;
 mod debts;
+mod drawer;
 
 use serde_json::{Value, json};
 

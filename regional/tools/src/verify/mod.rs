@@ -7,6 +7,7 @@
 
 mod books;
 mod breach;
+mod drawers;
 mod exchanges;
 #[cfg(test)]
 mod following;

@@ -13,6 +13,7 @@ use show::{CommandRecord, Event};
 use tokio_postgres::{Row, Transaction};
 
 use super::breach::{BreachCollector, Rule};
+use super::drawers;
 
 /// By kind and key.
 type Values = BTreeMap<(String, String), Value>;
@@ -35,13 +36,29 @@ impl Latest {
                 if self.values.get(&key).filter(is_closed).is_some_and(|before| *before != value) {
                     findings.add(seq, Rule::Fold, format!("the closed shift {} is changed", record.key));
                 }
+                if record.kind == "drawer" && !drawers::may_follow(self.value("drawer", &record.key), &value)
+                {
+                    findings.add(seq, Rule::Fold, format!("the drawer of {} is rewritten", record.key));
+                }
                 if value.is_null() {
                     self.values.remove(&key);
                 } else {
                     self.values.insert(key, value);
                 }
             }
+            for Record { key, .. } in
+                store.records.iter().filter(|one| ["shift", "drawer"].contains(&&*one.kind))
+            {
+                let drawer = self.value("drawer", key);
+                if !drawer.is_null() && !drawers::agrees_with(drawer, self.value("shift", key)) {
+                    findings.add(seq, Rule::Fold, format!("the shift {key} does not agree with its drawer"));
+                }
+            }
         }
+    }
+
+    fn value(&self, kind: &str, key: &str) -> &Value {
+        self.values.get(&(kind.into(), key.into())).unwrap_or(&Value::Null)
     }
 
     /// Compares the tables of `region`, which stand at entry `seq`, with these records.
@@ -143,6 +160,15 @@ const OF_CINEMAS: &[Kind] = &[
         (common::ReturnScheduleId(row.get("id")).to_string(), row.get("schedule"))
     }),
     ("shift", "SELECT * FROM shifts WHERE cinema_id = $1", shift),
+    ("drawer", "SELECT shift_id, drawer FROM drawers WHERE cinema_id = $1", |_, row| {
+        (ShiftId(row.get("shift_id")).to_string(), row.get("drawer"))
+    }),
+    ("device", "SELECT id, device FROM devices WHERE cinema_id = $1", |_, row| {
+        (common::DeviceId(row.get("id")).to_string(), row.get("device"))
+    }),
+    ("pin", "SELECT user_id, pin FROM pins WHERE cinema_id = $1", |_, row| {
+        (UserId(row.get("user_id")).to_string(), row.get("pin"))
+    }),
 ];
 
 fn text<'a>(row: &'a Row, column: &str) -> &'a str {

@@ -40,6 +40,13 @@ async fn rows_are_compared_with_the_latest_records() {
     };
     put(&test, journal, "shift", id.to_string(), shift(7)).await;
     put(&test, journal, "till", cinema.to_string(), json!({"cash": "on"})).await;
+    let totals = json!({"cash_sales": 2, "cash_refunds": 0, "owed_cash_handed_out": 0, "terminal_sales": 0,
+                        "terminal_refunds": 0, "sales_without_tickets": 0, "gift_card_sales": 0, "cancellations": 0});
+    put(&test, journal, "drawer", id.to_string(), json!({"shift": id, "entries": [], "totals": totals}))
+        .await;
+    let pin = json!({"user": cashier, "set_at": "2027-03-01T12:00:00Z", "digest": "00", "failures": 3});
+    put(&test, journal, "pin", cashier.to_string(), pin).await;
+    test.write("POST", &format!("/v1/cinemas/{cinema}/devices"), json!({"name": "1", "job": "till"})).await;
     let poster = json!({"movie_id": movie, "media_type": "image/png", "image": "AAAA"});
     put(&test, posters, "poster", movie.to_string(), poster).await;
 
@@ -63,6 +70,9 @@ async fn rows_are_compared_with_the_latest_records() {
         (journal, "UPDATE hall_layouts SET layout = '{}'"),
         (journal, "UPDATE price_cards SET card = card || '{\"version\": 9}'"),
         (journal, "DELETE FROM tills"),
+        (journal, "UPDATE drawers SET drawer = drawer - 'totals'"),
+        (journal, "UPDATE devices SET device = device - 'digest'"),
+        (journal, "UPDATE pins SET pin = pin - 'failures'"),
         (journal, "UPDATE shifts SET counted = 8"),
         (journal, "UPDATE record_journals SET revision = revision + 1 WHERE revision > 1"),
         (posters, "UPDATE posters SET image = 'x'"),
