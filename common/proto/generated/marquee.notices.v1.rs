@@ -56,7 +56,7 @@ pub struct Notice {
     #[prost(string, tag = "3")]
     pub user_id: ::prost::alloc::string::String,
     /// order_confirmed, show_canceled, show_rescheduled, seats_moved, tickets_exchanged; from platform version 3 also
-    /// order_canceled, order_refunded, refund_owed
+    /// order_canceled, order_refunded, refund_owed, seats_kept, seats_released
     #[prost(string, tag = "4")]
     pub kind: ::prost::alloc::string::String,
     /// the reservation's reference for customers
@@ -128,6 +128,9 @@ pub struct Details {
     /// in notices that name valid tickets, if the show has any
     #[prost(message, optional, tag = "15")]
     pub facts: ::core::option::Option<ShowFacts>,
+    /// for seats_kept: when they return to sale
+    #[prost(string, tag = "16")]
+    pub pay_by_local: ::prost::alloc::string::String,
 }
 /// Empty fields: the show has none.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]

@@ -34,6 +34,7 @@ pub const CINEMA_RIGHTS: &[Right] = &[
     ("reservation", "sell"),
     ("show", "block"),
     ("show", "cancel"),
+    ("show", "delay"),
     ("show", "write"),
     ("ticket", "read"),
     PERSONAL,

@@ -34,13 +34,14 @@ fn terms_of(row: &Row) -> Terms {
 
 pub async fn describe(db: &impl GenericClient, users: &[UserId]) -> Result<Vec<Customer>> {
     let ids: Vec<Uuid> = users.iter().map(|user| user.0).collect();
-    let sql = "SELECT id, name, coalesce(email, ''), coalesce(phone, '') FROM users
+    let sql = "SELECT id, name, coalesce(email, ''), coalesce(phone, ''), email_verified FROM users
                WHERE id = ANY($1) AND deleted_at IS NULL";
     let customer = |row: &Row| Customer {
         user_id: UserId(row.get(0)).to_string(),
         name: row.get(1),
         email: row.get(2),
         phone: row.get(3),
+        email_verified: row.get(4),
     };
     Ok(db::rows(db, sql, &[&ids]).await?.iter().map(customer).collect())
 }

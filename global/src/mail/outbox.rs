@@ -35,7 +35,7 @@ pub enum Kind {
 }
 
 impl Kind {
-    pub const ALL: [Self; 18] = [
+    pub const ALL: [Self; 20] = [
         Self::Verify,
         Self::Reset,
         Self::PasswordChanged,
@@ -54,6 +54,8 @@ impl Kind {
         Self::Notice(notices::Kind::OrderCanceled),
         Self::Notice(notices::Kind::OrderRefunded),
         Self::Notice(notices::Kind::RefundOwed),
+        Self::Notice(notices::Kind::SeatsKept),
+        Self::Notice(notices::Kind::SeatsReleased),
     ];
 
     pub fn as_str(self) -> &'static str {

@@ -34,10 +34,13 @@ pub enum Kind {
     OrderCanceled,
     OrderRefunded,
     RefundOwed,
+    /// For payment at the counter.
+    SeatsKept,
+    SeatsReleased,
 }
 
 impl Kind {
-    pub const ALL: [Self; 9] = [
+    pub const ALL: [Self; 11] = [
         Self::OrderConfirmed,
         Self::ShowCanceled,
         Self::ShowRescheduled,
@@ -47,6 +50,8 @@ impl Kind {
         Self::OrderCanceled,
         Self::OrderRefunded,
         Self::RefundOwed,
+        Self::SeatsKept,
+        Self::SeatsReleased,
     ];
 
     pub fn as_str(self) -> &'static str {
@@ -60,6 +65,8 @@ impl Kind {
             Self::OrderCanceled => "order_canceled",
             Self::OrderRefunded => "order_refunded",
             Self::RefundOwed => "refund_owed",
+            Self::SeatsKept => "seats_kept",
+            Self::SeatsReleased => "seats_released",
         }
     }
 }

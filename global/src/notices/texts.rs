@@ -26,6 +26,8 @@ pub fn of_kind(texts: &'static Texts, kind: Kind) -> &'static language::Notice {
         Kind::OrderCanceled => &texts.order_canceled,
         Kind::OrderRefunded => &texts.order_refunded,
         Kind::RefundOwed => &texts.refund_owed,
+        Kind::SeatsKept => &texts.seats_kept,
+        Kind::SeatsReleased => &texts.seats_released,
     }
 }
 
@@ -41,6 +43,7 @@ pub fn message(texts: &'static Texts, valid: &ValidNotice<'_>) -> String {
         ("old_seats", seats(texts, &notice.was_seats, MAX_SEATS)),
         ("previous", previous_time(texts, notice, &texts.parts.previous_in_message)),
         ("reference", name(&notice.reference)),
+        ("deadline", deadline(texts, notice)),
     ];
     fill_all(&of_kind(texts, valid.kind).message, &values)
 }
@@ -80,11 +83,24 @@ pub fn mail(texts: &'static Texts, valid: &ValidNotice<'_>, link_url: &str) -> S
         ("reference", reference),
         ("new_time", previous_time(texts, notice, &texts.parts.new_time)),
         ("tickets", tickets),
+        ("deadline", deadline(texts, notice)),
+        ("page", page(texts, valid, link_url)),
         ("total", total),
         ("old_show", old_show(texts, notice)),
         ("details", details::paragraphs(texts, valid)),
     ];
     fill_all(&of_kind(texts, valid.kind).body, &values)
+}
+
+fn deadline(texts: &Texts, notice: &Notice) -> String {
+    notice.details.as_ref().map(|details| local_time(texts, &details.pay_by_local)).unwrap_or_default()
+}
+
+/// The paragraph with the link to an unpaid reservation, if its customer can open one.
+fn page(texts: &Texts, valid: &ValidNotice<'_>, link_url: &str) -> String {
+    let linked = valid.reservation.filter(|_| valid.user().is_some() && !link_url.is_empty());
+    let paragraph = |id| fill(&texts.parts.reservation_link, &[("link", &tickets_link(link_url, id))]);
+    linked.map(paragraph).unwrap_or_default()
 }
 
 fn hall(notice: &Notice) -> &str {
@@ -233,17 +249,21 @@ mod tests {
                 format!("\nhttps://tickets.example/account/tickets?reservation={}\n", notice.reservation_id);
             let is_loss = matches!(
                 kind,
-                Kind::ShowCanceled | Kind::OrderCanceled | Kind::OrderRefunded | Kind::RefundOwed
+                Kind::ShowCanceled
+                    | Kind::OrderCanceled
+                    | Kind::OrderRefunded
+                    | Kind::RefundOwed
+                    | Kind::SeatsReleased
             );
             assert_eq!(text.contains(&link), !is_loss, "{text}");
             assert_eq!(
                 text.contains("2027-02-28 18:00"),
-                matches!(kind, Kind::ShowRescheduled | Kind::HallChanged),
+                matches!(kind, Kind::ShowRescheduled | Kind::HallChanged | Kind::SeatsKept),
                 "{text}"
             );
             assert_eq!(
                 text.contains("\nTotal: 21.90 EUR\n"),
-                matches!(kind, Kind::OrderConfirmed | Kind::TicketsExchanged),
+                matches!(kind, Kind::OrderConfirmed | Kind::TicketsExchanged | Kind::SeatsKept),
                 "{text}"
             );
             assert_eq!(

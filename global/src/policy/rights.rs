@@ -31,7 +31,7 @@ pub const PERMISSIONS: &[(&str, &[&str])] = &[
     ("region", &["drain", "restore", "give_up", "add"]),
     ("report", &["read"]),
     ("reservation", &["read", "create", "sell", "cancel", "correct"]),
-    ("show", &["write", "block", "cancel", "move"]),
+    ("show", &["write", "block", "delay", "cancel", "move"]),
     ("team", &["read", "write"]),
     ("ticket", &["read"]),
     ("user", &["read", "disable", "roles", "reset_second_factor"]),

@@ -15,7 +15,7 @@ async fn policy_edits_are_versioned_and_cannot_remove_the_last_admin() {
     let root = s.token("root").await;
     let listed = s.get("/v1/policies?limit=200", &root).await.expect(200);
     let (items, version) = (listed.body["items"].as_array().unwrap().clone(), listed.body["version"].clone());
-    assert_eq!((items.len(), &version), (35, &json!(1)));
+    assert_eq!((items.len(), &version), (36, &json!(1)));
     assert_eq!(
         listed.body["includes"],
         json!([{"role": "manager", "includes": "employee"}, {"role": "owner", "includes": "manager"}])

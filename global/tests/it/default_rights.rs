@@ -8,7 +8,7 @@ use crate::support::{Service, config, start};
 /// Leaves the policy of release 1, which did not record the default rules that it knew.
 const OF_RELEASE_1: &str = "
 DELETE FROM known_default_rules;
-DELETE FROM casbin_rules WHERE v0 IN ('partner', 'owner') OR v3 = 'correct'
+DELETE FROM casbin_rules WHERE v0 IN ('partner', 'owner') OR v3 IN ('correct', 'delay')
     OR v2 IN ('price_card', 'gift_code', 'report', 'voter', 'cinema_audit', 'company')";
 
 fn rule(role: &str, resource: &str, action: &str) -> Value {
@@ -38,7 +38,7 @@ async fn new_rights_are_added_once_and_removed_ones_stay_removed() {
     assert_eq!(policy(&s).await, (rules, version + 1));
     let lines = s.get("/v1/audit?action=policy.add", &root).await.expect(200).body;
     let lines = lines["items"].as_array().unwrap();
-    assert_eq!(lines.len(), 14);
+    assert_eq!(lines.len(), 15);
     assert!(
         lines
             .iter()

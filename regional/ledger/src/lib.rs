@@ -135,6 +135,7 @@ impl Ledger {
         match event {
             Event::Led { .. }
             | Event::Rescheduled { .. }
+            | Event::Delayed { .. }
             | Event::OnSaleChanged { .. }
             | Event::FactsCorrected(_)
             | Event::PricesChanged { .. }
@@ -170,6 +171,7 @@ impl Ledger {
             Event::Reseated { reservation, moves, .. } => self.reseated(*reservation, moves),
             Event::SeatsMoved { reservation, moves, .. } => self.seats_moved(*reservation, moves),
             Event::ConfirmationRequested { reservation, .. } => self.live(*reservation, "is confirmed"),
+            Event::KeptForCounter { reservation, .. } => self.live(*reservation, "is kept for the counter"),
             Event::Extended { reservation, .. } => self.live(*reservation, "is extended"),
             Event::Lapsed { reservation } => self.lapsed(*reservation),
             Event::Retaken { reservation } => self.retaken(*reservation),
@@ -217,7 +219,7 @@ impl Ledger {
             }
             Event::Voucher(event) => self.voucher(event),
 
-            Event::RecordsOpened { .. } => {}
+            Event::RecordsOpened { .. } | Event::Basket(_) => {}
             Event::Stored(store) => self.stored(store),
         }
     }

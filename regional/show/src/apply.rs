@@ -68,9 +68,10 @@ impl Show {
             let changed = self.record_change(&facts, group.at.into());
             if let Some(slot) = changed {
                 self.update_redemptions(slot, event, group.at);
+                self.suspend_deadline(slot);
             }
             // The other system has issued the receipts of imported tickets.
-            let has_receipts = |order: &crate::Reservation| order.has_tickets() && !order.is_imported();
+            let has_receipts = |order: &crate::Reservation| order.was_sold() && !order.is_imported();
             sold.extend(changed.filter(|slot| has_receipts(&self.reservations[*slot])));
         }
         // After all events, so that one command results in one receipt for each reservation.
@@ -90,13 +91,14 @@ impl Show {
         Ok(())
     }
 
-    fn new(mut facts: Created, at: Timestamp) -> Self {
+    pub(crate) fn new(mut facts: Created, at: Timestamp) -> Self {
         let show = facts.show;
         let terms = facts.terms.take().map(Arc::from);
         let plan = Arc::new(Plan::new(facts));
         Self {
             seats: vec![Seat::FREE; plan.seats() as usize].into(),
             starts_at: plan.facts.starts_at,
+            delay_min: 0,
             time_changes: Vec::new(),
             on_sale_at: plan.facts.on_sale_at,
             plan,
@@ -116,6 +118,7 @@ impl Show {
             redemptions: BTreeMap::new(),
             applied_redemptions: BTreeMap::new(),
             book: None,
+            baskets: crate::baskets::Baskets::default(),
             blocks: BTreeMap::new(),
             more_categories: Vec::new(),
             tickets: Index::default(),
@@ -137,6 +140,7 @@ impl Show {
             Event::Led { .. } => self.led_at = at.into(),
             Event::Created(_) => return Err("created twice".into()),
             Event::Rescheduled { starts_at, .. } => self.rescheduled(*starts_at),
+            Event::Delayed { minutes, .. } => self.delay_min = *minutes,
             Event::OnSaleChanged { on_sale_at, .. } => self.on_sale_changed(*on_sale_at),
             Event::FactsCorrected(correction) => self.facts_corrected(correction),
             Event::DetailsChanged(change) => self.details_changed(change),
@@ -161,6 +165,9 @@ impl Show {
             }
             Event::Lapsed { reservation } => self.lapsed(*reservation, at)?,
             Event::Extended { reservation, expires_at } => self.extended(*reservation, *expires_at)?,
+            Event::KeptForCounter { reservation, expires_at } => {
+                self.kept_for_counter(*reservation, *expires_at)?
+            }
             Event::Retaken { reservation } => self.retaken(*reservation, at)?,
             Event::ItemsChanged { reservation, items } => self.items_changed(*reservation, items)?,
             Event::ItemsCanceled { reservation, items } => self.items_canceled(*reservation, items)?,
@@ -217,6 +224,7 @@ impl Show {
             }
 
             Event::Book(event) => self.book.as_mut().ok_or("a show is no book")?.apply(event, group)?,
+            Event::Basket(event) => self.apply_basket(event, at)?,
             Event::Voucher(event) => self.apply_voucher(**event, at)?,
             Event::RecordsOpened { .. } | Event::Stored(_) => return Err("a show holds no records".into()),
         }

@@ -32,6 +32,11 @@ pub enum Command {
         reservation: ReservationId,
         items: Vec<OrderedItem>,
     },
+    /// Holds an unpaid reservation until shortly before the show. The sender has checked a customer's address.
+    KeepForCounter {
+        reservation: ReservationId,
+        by_staff: bool,
+    },
     HandOutItems {
         reservation: ReservationId,
     },
@@ -63,9 +68,11 @@ pub enum Command {
     CheckIn(CheckIn),
     Exit(Exit),
     UndoScan(UndoScan),
+    ScanGroup(Box<crate::GroupScan>),
     /// Ends the reservations whose deadline has passed.
     ExpireDue,
     Book(Box<BookCommand>),
+    Basket(Box<crate::baskets::BasketCommand>),
     /// Only for books. Leaves out the cards that cannot be imported.
     ImportCards(Vec<crate::imports::OldCard>),
     /// Imports some of the tickets that can be imported; repeat it until it changes nothing. The tickets' ids are derived
@@ -85,6 +92,10 @@ pub enum Command {
         seats: Vec<String>,
     },
     ChangeShow(ChangeShow),
+    /// The whole delay, at most [`crate::MAX_DELAY_MIN`].
+    Delay {
+        minutes: u16,
+    },
     /// The present data of the show's cinema and film. Fields that equal the show's change nothing.
     CorrectFacts(CorrectableFacts),
     MoveSeats(MoveSeats),

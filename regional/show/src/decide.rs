@@ -36,11 +36,17 @@ pub fn decide_at(show: &Show, request: &CommandRequest, now: Timestamp, version:
         Command::ImportCards(cards) => {
             show.book.as_ref().map(|book| book.import(cards)).ok_or(Refusal::WrongState("a show is no book"))
         }
+        Command::Basket(command) => crate::baskets::decide(show, command, by, now),
+        command if show.id().is_day() && !crate::baskets::takes(command) => {
+            Err(Refusal::WrongState("this is not possible for food and drink without a ticket"))
+        }
+        Command::ChangeHall(_) if show.baskets.holds_any() => Err(orders::IN_BASKET),
         _ if show.book.is_some() => Err(Refusal::WrongState("this id does not belong to a show")),
 
         Command::Store(_) => Err(Refusal::WrongState("a show holds no records")),
 
         Command::ChangeShow(command) => life_cycle::change(show, command, now),
+        Command::Delay { minutes } => life_cycle::delay(show, *minutes, now),
         Command::CorrectFacts(wanted) => Ok(life_cycle::correct_facts(show, wanted, now)),
         Command::CancelShow { reason } => life_cycle::cancel_show(show, reason, version),
         Command::CancelRest { limit, chance } => life_cycle::cancel_rest(show, *limit, *chance, now, version),
@@ -53,6 +59,9 @@ pub fn decide_at(show: &Show, request: &CommandRequest, now: Timestamp, version:
         Command::Reserve(command) => orders::reserve(show, command, 0, by, now),
         Command::ChangeSeats(command) => orders::change_seats(show, command, by, now, version),
         Command::ChangeItems { reservation, items } => orders::change_items(show, *reservation, items, now),
+        Command::KeepForCounter { reservation, by_staff } => {
+            orders::keep_for_counter(show, *reservation, *by_staff, by, now)
+        }
         Command::HandOutItems { reservation } => orders::hand_out(show, *reservation, by),
         Command::Cancel(command) => orders::cancel(show, command, by, now, version),
         Command::CancelItems(command) => orders::cancel_items(show, command, by),
@@ -81,6 +90,7 @@ pub fn decide_at(show: &Show, request: &CommandRequest, now: Timestamp, version:
 
         Command::CheckIn(command) => admission::check_in(show, command, now),
         Command::Exit(command) => admission::exit(show, command, now),
+        Command::ScanGroup(command) => admission::scan_group(show, command, by, now),
         Command::UndoScan(command) => admission::undo_scan(show, command, by, now),
 
         Command::Exchange(command) => exchange::decide(show, command, by, now, version),

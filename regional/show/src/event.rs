@@ -75,6 +75,7 @@ written_and_read! {
         /// Only in books, which have no other events except `Led`.
         Book(Box<BookEvent>),
         Voucher(Box<VoucherEvent>),
+        Basket(Box<crate::baskets::BasketEvent>),
         /// Begins a journal of records, which has no other events except `Stored` and `Led`.
         RecordsOpened {
             journal: types::ShowId,
@@ -127,7 +128,12 @@ written_and_read! {
         Lapsed {
             reservation: ReservationId,
         },
-        /// The deadline passed while no process led the show. The new leader grants some more time.
+        /// The customer will pay at the counter, until this deadline.
+        KeptForCounter {
+            reservation: ReservationId,
+            expires_at: Timestamp,
+        },
+        /// Another deadline: the old one passed while no process led the show, or it is for the counter and follows the start.
         Extended {
             reservation: ReservationId,
             expires_at: Timestamp,
@@ -223,6 +229,11 @@ written_and_read! {
             starts_at: Timestamp,
             #[serde(default, skip_serializing_if = "Option::is_none")]
             was: Option<Timestamp>,
+        },
+        /// The show begins this many minutes after its planned start.
+        Delayed {
+            minutes: u16,
+            was: u16,
         },
         OnSaleChanged {
             #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -7,7 +7,7 @@ use types::{PaymentId, RefundId, ReservationId, TicketId};
 
 use crate::book::BookEvent;
 use crate::exchange::ExchangeCommand;
-use crate::versions::{COMPANY_CARDS, MONEY, ORDERS, PROGRAMME, RECORDS, version_if};
+use crate::versions::{COMPANY_CARDS, DELAYS, MONEY, ORDERS, PAY_AT_COUNTER, PROGRAMME, RECORDS, version_if};
 use crate::vouchers::{VoucherCommand, VoucherEvent};
 use crate::{Command, Event, GivenBack, Handout, ScanPurpose};
 
@@ -65,6 +65,7 @@ impl Event {
             Self::Led { .. } => Facts::NONE,
             Self::Created(created) => Facts::SHOW.audited().since(created.version()),
             Self::Rescheduled { .. } => Facts::SHOW.audited().notifies(),
+            Self::Delayed { .. } => Facts::SHOW.audited().since(DELAYS),
             Self::OnSaleChanged { .. } | Self::SeatLimitChanged { .. } => Facts::SHOW.audited(),
             Self::ShowCanceled { returns_kept, .. } => {
                 Facts::SHOW.audited().since(version_if(*returns_kept, MONEY))
@@ -96,6 +97,9 @@ impl Event {
             Self::Lapsed { reservation }
             | Self::Extended { reservation, .. }
             | Self::Retaken { reservation } => Facts::of_reservation(*reservation),
+            Self::KeptForCounter { reservation, .. } => {
+                Facts::of_reservation(*reservation).audited().notifies().since(PAY_AT_COUNTER)
+            }
             Self::TicketsImported { reservation, .. } => {
                 Facts::of_reservation(*reservation).audited().since(crate::versions::IMPORTS)
             }
@@ -198,6 +202,10 @@ impl Event {
             // A store carries its own audit lines.
             Self::RecordsOpened { .. } | Self::Stored(_) => Facts::NONE.since(RECORDS),
 
+            // The events that follow in the same record name the reservations and payments.
+            Self::Basket(event) => Facts::NONE
+                .audited_if(matches!(**event, crate::baskets::BasketEvent::ItemMarked { .. }))
+                .since(crate::versions::BASKETS),
             Self::Book(event) => match **event {
                 BookEvent::Issued(_) | BookEvent::CodeAdded { .. } | BookEvent::Blocked { .. } => {
                     Facts::NONE.audited().since(ORDERS)
@@ -315,6 +323,7 @@ impl Command {
         let replaces_payment = CommandFacts { replaces_payment: true, ..plain };
         match self {
             Self::ChangeShow(_)
+            | Self::Delay { .. }
             | Self::CorrectFacts(_)
             | Self::CancelShow { .. }
             | Self::RaiseDue { .. }
@@ -326,13 +335,13 @@ impl Command {
             | Self::HandOutItems { .. }
             | Self::ExpireDue
             | Self::RequestConfirmation { .. } => plain,
-            Self::ChangeSeats(_) | Self::ChangeItems { .. } => replaces_payment,
+            Self::ChangeSeats(_) | Self::ChangeItems { .. } | Self::KeepForCounter { .. } => replaces_payment,
             Self::Cancel(cancel) => {
                 CommandFacts { cash: cancel.by_staff.then_some(CashFlow::Out), ..replaces_payment }
             }
 
             Self::StartPayment(start) => CommandFacts {
-                cash: start.method.facts().is_cash.then_some(CashFlow::In),
+                cash: start.method.is_at_counter().then_some(CashFlow::In),
                 ..replaces_payment
             },
             Self::Refund(_) | Self::CancelItems(_) | Self::RefundManually(_) | Self::ReverseHandout(_) => {
@@ -340,7 +349,7 @@ impl Command {
             }
             Self::SettlePayment { .. } | Self::ReturnStray { .. } | Self::SettleRefund { .. } => plain,
 
-            Self::CheckIn(_) | Self::Exit(_) | Self::UndoScan(_) => plain,
+            Self::CheckIn(_) | Self::Exit(_) | Self::UndoScan(_) | Self::ScanGroup(_) => plain,
 
             // The cash of an exchange leaves in another show than the one where it starts, so its request checks the till.
             Self::Exchange(command) => match **command {
@@ -350,6 +359,8 @@ impl Command {
             },
 
             Self::Book(_) | Self::Store(_) => plain,
+            // Its request checks the till once, because nothing may refuse a decided basket.
+            Self::Basket(_) => plain,
             Self::ImportCards(_) | Self::ImportTickets { .. } => plain,
             Self::Voucher(command) => match command {
                 VoucherCommand::Request { .. } => replaces_payment,

@@ -13,6 +13,7 @@
 
 mod admission;
 mod apply;
+pub mod baskets;
 mod change_times;
 mod command;
 mod compact;
@@ -42,7 +43,7 @@ mod tests;
 pub mod versions;
 
 pub use admission::{
-    Admission, CheckIn, Exit, ScanPurpose, Ticket, TicketStatus, UndoScan, UsedCancellation,
+    Admission, CheckIn, Exit, GroupScan, Party, ScanPurpose, Ticket, TicketStatus, UndoScan, UsedCancellation,
 };
 pub use command::{Command, CommandRequest, Decision, KeyUse};
 pub use compact::{Moment, Named, Owned, Slab, Slot, WithId};
@@ -53,14 +54,14 @@ pub use gift_codes::{Claim, book, vouchers};
 pub use journal_state::JournalState;
 pub use life_cycle::{
     ChangeShow, CorrectableFacts, Created, DetailsChange, DetailsPatch, FactsCorrection, FilmChange,
-    KNOWN_ATTRIBUTES, MAX_ADVERTISING_MIN, MAX_ATTRIBUTES, MAX_CLEANING_MIN, MAX_INTERVAL_MIN, RefundTier,
-    Rules, SaleEnds, ShowDetails, ShowFilm, USUAL_CLEANING_MIN, Visibility, attribute, checked_attributes,
-    language_tag,
+    KNOWN_ATTRIBUTES, MAX_ADVERTISING_MIN, MAX_ATTRIBUTES, MAX_CLEANING_MIN, MAX_DELAY_MIN, MAX_INTERVAL_MIN,
+    RefundTier, Rules, SaleEnds, ShowDetails, ShowFilm, USUAL_CLEANING_MIN, Visibility, attribute,
+    checked_attributes, language_tag,
 };
 pub use orders::{
     Before, Cancel, CancelItems, Cancellation, ChangeSeats, Contact, ContactDigest, ForGuest, Line, Origin,
-    Purpose, Reservation, ReservationStatus, Reserve, Right, Rule, SeatLine, Waiver, acts_as_staff,
-    check_confirmation, chosen, due, quote_items, right_to_cancel,
+    PayAtCounter, Purpose, Reservation, ReservationStatus, Reserve, Right, Rule, SeatLine, Waiver,
+    acts_as_staff, check_confirmation, chosen, due, offers_counter_online, quote_items, right_to_cancel,
 };
 pub use payments::{
     CASH_NOT_COLLECTED, Dispute, DisputeStatus, FirstResult, GivenBack, Handout, ManualRefund, Method,

@@ -48,6 +48,19 @@ pub const CODES: &[ProblemCode] = &[
         "Choose the accessible seat as well, or other seats.",
     ),
     ProblemCode::new(
+        "counter-not-offered",
+        &[409],
+        "The seats cannot wait for payment at the counter: the cinema does not offer that online, the show \
+         begins too soon, or they are part of an exchange.",
+        "Pay now.",
+    ),
+    ProblemCode::new(
+        "counter-quota-reached",
+        &[409],
+        "The show's quota for payment at the counter has only `left` more seats.",
+        "Pay now, choose fewer seats, or let a manager raise the show's `counter_quota`.",
+    ),
+    ProblemCode::new(
         "duplicate-seat",
         &[422],
         "The request names a seat twice; `errors` names it.",

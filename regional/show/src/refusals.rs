@@ -52,6 +52,11 @@ pub enum Refusal {
         seats: Vec<String>,
     },
     NotOnSale(&'static str),
+    CounterNotOffered(&'static str),
+    /// Only this many more seats can wait for payment at the counter.
+    CounterQuotaReached {
+        left: usize,
+    },
     /// Somebody else has changed the show since the caller read it.
     ShowChanged {
         revision: u32,
@@ -185,6 +190,11 @@ impl From<Refusal> for Problem {
             .with("until", until)
             .with("seats", seats),
             Refusal::NotOnSale(why) => Self::conflict("not-on-sale", why),
+            Refusal::CounterNotOffered(why) => Self::conflict("counter-not-offered", why),
+            Refusal::CounterQuotaReached { left } => {
+                Self::conflict("counter-quota-reached", "too many seats of this show wait for payment at the counter")
+                    .with("left", left)
+            }
             Refusal::ShowChanged { revision } => {
                 Self::conflict("show-changed", "somebody else has changed this show").with("revision", revision)
             }

@@ -37,6 +37,8 @@ pub struct Show {
     pub(crate) returns_kept: bool,
     /// The start, including changes by staff.
     pub starts_at: Timestamp,
+    /// How much later than `starts_at` it begins.
+    pub delay_min: u16,
     pub(crate) time_changes: Vec<TimeChange>,
     pub on_sale_at: Option<Timestamp>,
     /// How often people have changed the show itself. Sales and automatic corrections do not count.
@@ -58,6 +60,7 @@ pub struct Show {
     pub(crate) applied_redemptions: BTreeMap<ReservationId, Vec<RedemptionId>>,
     /// Present if the journal is a book of gift cards and vouchers, and not a show.
     pub book: Option<Box<Book>>,
+    pub(crate) baskets: crate::baskets::Baskets,
     /// Blocked seats, each with the reason.
     pub blocks: BTreeMap<u32, String>,
     /// Categories that occur in the journal, but not in the first price list.
@@ -90,8 +93,8 @@ impl Show {
 }
 
 packed!(struct Show {
-    plan, terms, series, movements, status, returns_kept, starts_at, time_changes, on_sale_at, revision, seq, last_at,
-    led_at, seats, reservations, payments, refunds, strays, redemptions, applied_redemptions, book, blocks,
+    plan, terms, series, movements, status, returns_kept, starts_at, delay_min, time_changes, on_sale_at, revision, seq, last_at,
+    led_at, seats, reservations, payments, refunds, strays, redemptions, applied_redemptions, book, baskets, blocks,
     more_categories, imported, exchanges, seat_holds, admissions, interventions, keys, deadlines,
 } without { tickets, buyers, nonces });
 packed!(

@@ -17,6 +17,13 @@ pub const IMPORTS: u32 = 3;
 /// The version that introduced the details of a show, its age rating, and changes of its film.
 pub const PROGRAMME: u32 = 3;
 
+/// The version that introduced baskets, journals of business days, and payments on a separate terminal.
+pub const BASKETS: u32 = 3;
+/// The version that introduced reservations that are paid at the counter.
+pub const PAY_AT_COUNTER: u32 = 3;
+/// The version that introduced delays of shows.
+pub const DELAYS: u32 = 3;
+
 /// `version` if a field that it introduced is used, and otherwise the first version.
 pub(crate) fn version_if(is_used: bool, version: u32) -> u32 {
     if is_used { version } else { 1 }

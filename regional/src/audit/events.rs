@@ -71,6 +71,13 @@ fn audit_fields(show: &Show, group: &CommandRecord, event: &Event) -> Option<Aud
             let before = was.map(|was| json!({ "starts_at": was }));
             ("show.reschedule", id, before, Some(json!({ "starts_at": starts_at })))
         }
+        Event::Delayed { minutes, was } => {
+            ("show.delay", id, Some(json!({ "delay_min": was })), Some(json!({ "delay_min": minutes })))
+        }
+        Event::KeptForCounter { reservation, .. } if is_own(show, group, *reservation) => return None,
+        Event::KeptForCounter { reservation, expires_at } => {
+            ("reservation.keep", reservation.to_string(), None, Some(json!({ "expires_at": expires_at })))
+        }
         Event::OnSaleChanged { on_sale_at, was } => {
             let (before, after) = (json!({ "on_sale_at": was }), json!({ "on_sale_at": on_sale_at }));
             ("show.on_sale", id, Some(before), Some(after))
@@ -194,9 +201,17 @@ fn audit_fields(show: &Show, group: &CommandRecord, event: &Event) -> Option<Aud
             let after = json!({ "seats": names(&seats), "waived": waived });
             ("reservation.waive", reservation.to_string(), None, Some(after))
         }
-        Event::PaymentStarted { payment, reservation, method: Method::Cash, amount, .. } => {
+        Event::PaymentStarted { payment, reservation, method, amount, .. } => {
             let after = json!({ "reservation_id": reservation, "amount": show.plan.money(*amount) });
-            ("payment.cash", payment.to_string(), None, Some(after))
+            let action = if *method == Method::Terminal { "payment.terminal" } else { "payment.cash" };
+            (action, payment.to_string(), None, Some(after))
+        }
+        Event::Basket(event) => {
+            let show::baskets::BasketEvent::ItemMarked { code, sold_out } = &**event else {
+                return undescribed();
+            };
+            let after = json!({ "item": code, "sold_out": sold_out });
+            ("cinema.mark_item", show.plan.facts.cinema.to_string(), None, Some(after))
         }
         Event::CheckedIn { ticket, purpose: ScanPurpose::Undo, reason, .. } => {
             let after = json!({ "reason": reason.as_deref().map(plain) });

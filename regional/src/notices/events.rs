@@ -17,7 +17,7 @@ use uuid::Uuid;
 
 use super::money::{self, Refunds, Way};
 use super::then::OrderThen;
-use super::{Notice, ORDER_CANCELED, ORDER_REFUNDED, REFUND_OWED, Recipient};
+use super::{Notice, ORDER_CANCELED, ORDER_REFUNDED, REFUND_OWED, Recipient, SEATS_KEPT, SEATS_RELEASED};
 use crate::audit::event_id;
 use crate::projection_queue::PositionedRecord;
 use crate::reservations::view::ShowBrief;
@@ -100,8 +100,17 @@ impl<'a> Reader<'a> {
                 notice.details.refunds = refunds.told(show);
                 Some(notice)
             }
+            Event::KeptForCounter { reservation, expires_at } => {
+                self.kept(show.reservations.get(reservation)?, *expires_at, id)
+            }
+            Event::Extended { reservation, expires_at } if self.previous_start().is_some() => {
+                self.kept(show.reservations.get(reservation)?, *expires_at, id)
+            }
             Event::ConfirmationRequested { reservation, .. } => {
                 let order = show.reservations.get(reservation)?;
+                if order.waits_for_counter() {
+                    return self.kept(order, order.expires_at.time(), id);
+                }
                 self.with_tickets(order, "order_confirmed", id)
             }
             Event::SeatsMoved { reservation, moves, .. } => {
@@ -163,10 +172,12 @@ impl<'a> Reader<'a> {
             old_order.items.iter().map(|(label, count)| item_text(label, *count)).collect();
     }
 
-    /// Also tells of a new time in the same record. A hold has its new seats on its page.
+    /// Also tells of a new time in the same record. An ordinary hold has its new seats on its page.
     fn reseated(&self, order: Order<'a>, moves: &[(u32, u32)], id: Uuid) -> Option<Notice> {
         if !was_paid(self.show, &order, self.group().at) {
-            return None;
+            // With a new time, the event of its new deadline tells of the seats.
+            let is_untold = order.pays_at_counter && self.previous_start().is_none();
+            return self.kept(order, order.expires_at.time(), id).filter(|_| is_untold);
         }
         let local = |at: Timestamp| local_text(at, &self.show.plan.facts.time_zone);
         let mut notice = self.with_tickets(order, "hall_changed", id)?;
@@ -177,20 +188,48 @@ impl<'a> Reader<'a> {
         if let Some(Event::HallChanged(change)) = events.first() {
             notice.details.hall.clone_from(&change.now.name);
         }
-        notice.was_starts_at = events.iter().find_map(|event| match event {
-            Event::Rescheduled { was, .. } => was.map(local),
-            _ => None,
-        });
+        notice.was_starts_at = self.previous_start();
         Some(notice)
     }
 
-    /// `None` for a hold, of which the customer learns only if money goes back.
+    /// The local start before the group, if that reschedules the show.
+    fn previous_start(&self) -> Option<String> {
+        self.group().events.iter().find_map(|event| match event {
+            Event::Rescheduled { was, .. } => was.map(|was| local_text(was, &self.show.plan.facts.time_zone)),
+            _ => None,
+        })
+    }
+
+    /// The seats wait for payment at the counter until this time.
+    fn kept(&self, order: Order<'a>, until: Timestamp, id: Uuid) -> Option<Notice> {
+        let then = self.then(order);
+        let mut notice = self.notice(&then, SEATS_KEPT, id, self.names(then.last_seats()))?;
+        notice.was_starts_at = self.previous_start();
+        notice.details.pay_by_local = local_text(until, &self.show.plan.facts.time_zone);
+        notice.details.facts =
+            Some(ShowBrief::of(self.show).facts()).filter(|facts| *facts != Default::default());
+        Some(notice)
+    }
+
+    /// The cinema has canceled unpaid seats, for which their customer would otherwise come in vain.
+    fn released(&mut self, order: Order<'a>, seats: &[u32], id: Uuid) -> Option<Notice> {
+        let by_customer = self.group().by.is_some() && self.group().by == order.customer;
+        if !order.pays_at_counter || by_customer {
+            return None;
+        }
+        let mut notice =
+            self.notice(&self.then(order), SEATS_RELEASED, id, self.names(seats.iter().copied()))?;
+        notice.details.refunds = self.untold.remove(&order.id).unwrap_or_default().told(self.show);
+        Some(notice)
+    }
+
+    /// `None` for an ordinary hold, of which the customer learns only if money goes back.
     fn canceled(&mut self, cancellation: &Cancellation, id: Uuid) -> Option<Notice> {
         let show = self.show;
         let order = show.reservations.get(&cancellation.reservation)?;
         // The hold may have got tickets since, also for a seat that it gave up here.
         if !was_paid(show, &order, self.group().at) {
-            return None;
+            return self.released(order, &cancellation.seats, id);
         }
         let lost =
             self.names(order.tickets().map(|ticket| ticket.seat).filter(|s| cancellation.seats.contains(s)));

@@ -1,4 +1,4 @@
-//! Notices to customers about events in a show's journal: an order was paid, changed, canceled or refunded, or its show was
+//! Notices to customers about events in a show's journal: an order was kept for the counter, paid, changed, canceled or refunded, or its show was
 //! canceled or rescheduled. `global` looks up the account's address, writes the texts, and decides whether to send a text
 //! message too.
 //!
@@ -42,8 +42,10 @@ pub const MAX_AGE: SignedDuration = SignedDuration::from_hours(72);
 const ORDER_CANCELED: &str = "order_canceled";
 const ORDER_REFUNDED: &str = "order_refunded";
 const REFUND_OWED: &str = "refund_owed";
+const SEATS_KEPT: &str = "seats_kept";
+const SEATS_RELEASED: &str = "seats_released";
 /// The kinds that need platform version 3, like [`Notice::details`].
-const DETAILED_KINDS: [&str; 3] = [ORDER_CANCELED, ORDER_REFUNDED, REFUND_OWED];
+const DETAILED_KINDS: [&str; 5] = [ORDER_CANCELED, ORDER_REFUNDED, REFUND_OWED, SEATS_KEPT, SEATS_RELEASED];
 
 /// The recipient of a notice.
 #[derive(Clone, Debug, PartialEq)]

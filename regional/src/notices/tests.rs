@@ -191,6 +191,35 @@ fn a_move_to_another_hall_and_time_is_one_notice_for_each_buyer() {
 }
 
 #[test]
+fn whoever_will_pay_at_the_counter_learns_of_the_deadline_of_changes_and_of_the_end() {
+    let mut stage = Stage::new();
+    let reservation = stage.reserve(UserId::new(), &["A3"]).unwrap();
+    stage.execute(Command::KeepForCounter { reservation, by_staff: true });
+    let hall = show::ShowHall { id: show::testing::facts().hall, ..stage.show.plan.hall() };
+    let starts_at = Some(stage.now + jiff::SignedDuration::from_hours(5));
+    let (rows, also) = (show::testing::facts().rows, ChangeShow { starts_at, ..ChangeShow::default() });
+    stage.execute(Command::ChangeHall(Box::new(show::ChangeHall {
+        hall,
+        rows,
+        cancel: Vec::new(),
+        also,
+        chance: 9,
+    })));
+    stage.execute(Command::Delay { minutes: 10 });
+    stage.execute(Command::CancelShow { reason: "flood".into() });
+    stage.execute(Command::CancelRest { limit: 10, chance: 77 });
+    let gist = |n: &Notice| format!("{} {} {}", n.kind, n.seats.join(" "), n.details.pay_by_local);
+    assert_eq!(
+        derive_notices(&stage, true).iter().map(gist).collect::<Vec<_>>(),
+        [
+            "seats_kept A3 2027-03-02T12:30:00+01:00",
+            "seats_kept A3 2027-03-01T17:30:00+01:00",
+            "seats_released A3 "
+        ]
+    );
+}
+
+#[test]
 fn a_guest_gets_notices_only_if_an_address_was_given() {
     let mut stage = Stage::new();
     let contact = Contact::new([7; 6], &[2, 0, 0, 1]);

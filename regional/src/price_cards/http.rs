@@ -48,9 +48,9 @@ pub(super) async fn read(
 /// Coming shows get the new terms within seconds, and the new prices unless theirs were set by hand. Existing
 /// reservations keep their total.
 ///
-/// These fields keep their value if the request omits them: `tax_changes`, `refund_tiers`, `cash_rounding`, the
-/// `attributes` of a rule with the same name, the `channels` of a category, and `ticket_taxes` and `taxes` while their sum stays. Remove `refund_tiers` and
-/// `cash_rounding` with `null`, and the others with `[]`.
+/// These fields keep their value if the request omits them: `tax_changes`, `refund_tiers`, `cash_rounding`, `pay_at_counter`, the
+/// `attributes` of a rule with the same name, the `channels` of a category, and `ticket_taxes` and `taxes` while their sum stays. Remove `refund_tiers`,
+/// `cash_rounding` and `pay_at_counter` with `null`, and the others with `[]`.
 ///
 /// Send `If-Match` with the `ETag` of your copy to reject the change if somebody else has changed the card since.
 #[utoipa::path(

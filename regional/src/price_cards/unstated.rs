@@ -20,6 +20,7 @@ pub(super) fn keep_unstated(body: &mut Value, stored: &PriceCard) {
         keep(terms, old, "refund_tiers");
         keep(terms, old, "cash_rounding");
     }
+    keep(terms, old, "pay_at_counter");
     keep_taxes(terms, old, "ticket_tax_ppm", "ticket_taxes");
     for_same_codes(terms, old, "categories", |new, old| keep(new, old, "channels"));
     for list in ["fees", "items"] {

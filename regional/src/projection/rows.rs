@@ -268,7 +268,8 @@ fn attend_at(show: &Show) -> Option<Timestamp> {
     let refunds = show.refunds.values().filter(|r| r.is_open()).map(|r| r.at.time() + MONEY_IS_LATE);
     let called_off = show.is_being_canceled().then_some(show.last_at);
     let vouchers = show.redemptions.values().filter_map(|redemption| redemption.due_at());
-    holds.into_iter().chain(vouchers).chain(payments).chain(refunds).chain(called_off).min()
+    let baskets = show.baskets().unfinished().map(|basket| basket.due_at());
+    holds.into_iter().chain(vouchers).chain(baskets).chain(payments).chain(refunds).chain(called_off).min()
 }
 
 fn show_row(show: &Show) -> ShowRow {
@@ -278,6 +279,7 @@ fn show_row(show: &Show) -> ShowRow {
         fields.remove("availability");
     }
     let facts = &show.plan.facts;
+    // Without a delay, because the bookings of halls follow this column.
     let ends_at = facts.ends_at(show.starts_at);
     ShowRow { view, ends_at, currency: facts.currency.to_string(), json }
 }

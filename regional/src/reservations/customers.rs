@@ -43,11 +43,18 @@ pub(super) async fn describe(app: &App, users: BTreeSet<UserId>) -> Option<BTree
     }
     let request = DescribeCustomersRequest { user_ids: users.iter().map(UserId::to_string).collect() };
     let described = answer(CustomersClient::new(app.global_channel()).describe(request)).await?;
-    let view = |Customer { user_id, name, email, phone }: Customer| {
+    let view = |Customer { user_id, name, email, phone, .. }: Customer| {
         let phone = (!phone.is_empty()).then_some(phone);
         Some((user_id.parse::<UserId>().ok()?, CustomerView { name, email, phone }))
     };
     Some(described.customers.into_iter().filter_map(view).collect())
+}
+
+/// `None` while `global` is unavailable.
+pub(super) async fn has_confirmed_address(app: &App, user: UserId) -> Option<bool> {
+    let request = DescribeCustomersRequest { user_ids: vec![user.to_string()] };
+    let described = answer(CustomersClient::new(app.global_channel()).describe(request)).await?;
+    Some(described.customers.iter().any(|customer| customer.email_verified))
 }
 
 /// The accounts that may have these terms. `None` while `global` is unavailable.
@@ -62,6 +69,6 @@ async fn answer<T>(call: impl Future<Output = Result<tonic::Response<T>, tonic::
         Ok(Err(status)) => status.code(),
         Err(_) => tonic::Code::DeadlineExceeded,
     };
-    tracing::warn!(?code, "omitting customers with accounts: cannot ask global");
+    tracing::warn!(?code, "cannot ask global about customers with accounts");
     None
 }

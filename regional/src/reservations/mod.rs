@@ -2,12 +2,13 @@
 
 pub mod breakdown;
 mod corrections;
+mod counter;
 mod create;
 mod customers;
 mod details;
 mod http;
 mod items;
-mod lines;
+pub(crate) mod lines;
 mod list;
 pub(crate) mod receipts;
 pub mod requests;
@@ -25,8 +26,13 @@ pub(crate) use self::http::respond_with_state;
 use crate::app::App;
 use crate::feature::Feature;
 
-pub const FEATURE: Feature =
-    Feature { routes, permissions: PERMISSIONS, tasks: search::index::start, ..Feature::NONE };
+pub const FEATURE: Feature = Feature {
+    routes,
+    permissions: PERMISSIONS,
+    problems: counter::CODES,
+    tasks: search::index::start,
+    ..Feature::NONE
+};
 
 const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/shows/{id}/reservations", Permission::EitherRole("reservation", ["create", "sell"])),
@@ -37,6 +43,7 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
     // Not `reservation create`: every customer has that permission and would count as staff.
     ("PATCH", "/v1/reservations/{id}", Permission::OwnerOr("reservation", "cancel")),
     ("PUT", "/v1/reservations/{id}/items", Permission::OwnerOr("reservation", "cancel")),
+    ("POST", "/v1/reservations/{id}/pay-at-counter", Permission::OwnerOr("reservation", "cancel")),
     ("POST", "/v1/reservations/{id}/handout", Permission::Role("reservation", "correct")),
     ("GET", "/v1/reservations/{id}/lines", Permission::OwnerOr("reservation", "read")),
     ("GET", "/v1/reservations/{id}/receipts", Permission::OwnerOr("reservation", "read")),
@@ -51,6 +58,7 @@ fn routes() -> OpenApiRouter<App> {
         .routes(routes!(list::own))
         .routes(routes!(search::search))
         .routes(routes!(http::read, http::change))
+        .routes(routes!(counter::keep))
         .routes(routes!(items::change))
         .routes(routes!(items::hand_out))
         .routes(routes!(lines::list))

@@ -51,6 +51,13 @@ pub struct ReservationView {
     pub expires_at: Timestamp,
     /// The number of seconds left to pay, by the server's clock. 0 after the deadline.
     pub expires_in_seconds: i64,
+    /// `true` if it was kept for payment at the counter, also after its payment or end. Absent otherwise.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub pay_at_counter: bool,
+    /// With `pay_at_counter`: `expires_at` in the cinema's time zone.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "2026-11-21T19:45:00+01:00")]
+    pub pay_by_local: Option<String>,
     pub customer_id: Option<UserId>,
     /// The account of `customer_id` as it is now. Only for staff who read, list or search other people's reservations.
     /// Absent after the account was erased, and while the service that has the accounts is not available.
@@ -213,6 +220,8 @@ impl ReservationView {
             updated_at: reservation.updated_at.time(),
             expires_at: reservation.expires_at.time(),
             expires_in_seconds: seconds_left(reservation.status, reservation.expires_at.time()),
+            pay_at_counter: reservation.pays_at_counter,
+            pay_by_local: pay_by_local(show, &reservation),
             customer_id: reservation.customer,
             customer: None,
             contact_email: None,
@@ -277,6 +286,10 @@ fn breakdown(show: &Show, reservation: &Reservation) -> Option<Breakdown> {
     (reservation.order.is_some() || has_discount).then(|| show.breakdown(reservation))
 }
 
+fn pay_by_local(show: &Show, reservation: &Reservation) -> Option<String> {
+    reservation.pays_at_counter.then(|| local_text(reservation.expires_at.time(), &show.plan.facts.time_zone))
+}
+
 fn reserved_seat(show: &Show, line: &Line) -> ReservedSeat {
     let place = show.plan.place(line.seat);
     ReservedSeat {
@@ -313,6 +326,9 @@ pub struct StoredDetails {
     /// The amount due of a held reservation, if it is not the total.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     due: Option<i64>,
+    /// The local deadline, if it was kept for the counter.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pay_by: Option<String>,
     /// The reservations before and after an exchange.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     from: Option<ReservationId>,
@@ -336,6 +352,7 @@ impl StoredDetails {
             p: show.payments_of(&reservation).map(|payment| payment.id).collect(),
             t: reservation.tickets().map(|t| (t.id, name(t.seat), t.status)).collect(),
             w: reservation.waivers.to_vec(),
+            pay_by: pay_by_local(show, &reservation),
             from: show.trade_in(&reservation).map(|old| old.reservation),
             to: show.successor(&reservation),
             b: breakdown(show, &reservation),
@@ -407,6 +424,8 @@ impl From<Stored> for ReservationView {
             updated_at: stored.updated_at,
             expires_at: stored.expires_at,
             expires_in_seconds: seconds_left(stored.status, stored.expires_at),
+            pay_at_counter: stored.rest.pay_by.is_some(),
+            pay_by_local: stored.rest.pay_by,
             customer_id: stored.customer,
             customer: None,
             contact_email: None,

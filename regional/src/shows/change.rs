@@ -62,6 +62,10 @@ pub struct ShowPatch {
     /// Replaces the ends of all channels.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sale_ends_min: Option<SaleEnds>,
+    /// How many seats can wait for payment at the counter. `null` returns to the share of the price card.
+    #[serde(default, deserialize_with = "present", skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<u16>, maximum = 5000, example = 20)]
+    pub counter_quota: Option<Option<u16>>,
     /// A language tag. `null` removes it.
     #[serde(default, deserialize_with = "present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, max_length = 35, example = "en")]
@@ -158,6 +162,7 @@ fn check(show: &Show, patch: &ShowPatch) -> Result<ChangeShow, Problem> {
         interval_min: patch.interval_min,
         cleaning_min: patch.cleaning_min,
         sale_ends_min: patch.sale_ends_min,
+        counter_quota: patch.counter_quota,
         audio_language: patch.audio_language.clone(),
         subtitle_language: patch.subtitle_language.clone(),
         format: patch.format,

@@ -74,6 +74,9 @@ pub struct NewShow {
     #[schema(maximum = 240, example = 20)]
     pub cleaning_min: Option<u16>,
     pub sale_ends_min: Option<SaleEnds>,
+    /// How many seats can wait for payment at the counter. The default is the share of the price card.
+    #[schema(maximum = 5000, example = 20)]
+    pub counter_quota: Option<u16>,
     /// A language tag. An empty text means none, whatever the cinema's default.
     #[schema(max_length = 35, example = "en")]
     pub audio_language: Option<String>,
@@ -113,6 +116,7 @@ impl NewShow {
             interval_min: self.interval_min,
             cleaning_min: self.cleaning_min.or(Some(hall.settings.cleaning_min)),
             sale_ends_min: self.sale_ends_min.or(Some(SaleEnds { online, counter, partner: None })),
+            counter_quota: Some(self.counter_quota),
             audio_language: Some(self.audio_language.as_ref().or(defaults.audio_language.as_ref()).cloned()),
             subtitle_language: Some(
                 self.subtitle_language.as_ref().or(defaults.subtitle_language.as_ref()).cloned(),

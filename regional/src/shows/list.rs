@@ -15,7 +15,7 @@ use http::{HeaderValue, StatusCode, header};
 use jiff::Timestamp;
 use serde_json::{Map, Value};
 use sha2::{Digest, Sha256};
-use show::{USUAL_CLEANING_MIN, Visibility};
+use show::{MAX_DELAY_MIN, USUAL_CLEANING_MIN, Visibility};
 use tokio_postgres::Row;
 use tokio_postgres::types::ToSql;
 use uuid::Uuid;
@@ -37,12 +37,58 @@ pub(super) struct Selection {
     pub movie: Option<MovieId>,
     pub cinema: Option<CinemaId>,
     pub from: Timestamp,
+    pub begun: Begun,
     pub to: Option<Timestamp>,
     pub near: Option<(f64, f64)>,
     pub after: Option<Position>,
     pub limit: i64,
     /// The least visible shows that the caller may see.
     pub down_to: Visibility,
+}
+
+/// Which shows a list has although they start before its `from`.
+#[derive(Clone, Copy)]
+pub(super) enum Begun {
+    None,
+    OnSaleOnline,
+    Running,
+}
+
+impl Begun {
+    pub fn of(from: Option<Timestamp>, running: Option<bool>) -> Self {
+        match (from, running) {
+            (_, Some(true)) => Self::Running,
+            (None, None) => Self::OnSaleOnline,
+            _ => Self::None,
+        }
+    }
+
+    /// The condition for `from`, which is `$3`. Each has a lower bound for the index of starts.
+    fn condition(self) -> String {
+        // Only the view's end has the delay. The column saves reading most views.
+        let runs = format!(
+            "s.ends_at > $3::timestamptz - interval '{MAX_DELAY_MIN} min' AND (s.view->>'ends_at')::timestamptz > $3"
+        );
+        match self {
+            Self::None => "s.starts_at >= $3".into(),
+            Self::Running => {
+                format!("s.starts_at > $3::timestamptz - interval '2 days' AND (s.starts_at >= $3 OR {runs})")
+            }
+            Self::OnSaleOnline => {
+                let sells = format!(
+                    "s.status = 'scheduled' AND {runs} AND s.starts_at + make_interval(mins => show_sold_late_min(s.view)) > $3"
+                );
+                // `OFFSET 0` keeps Postgres from looking for the minimum along the index of all starts.
+                format!(
+                    "s.starts_at >= least($3::timestamptz, (SELECT min(starts_at) FROM (
+                         SELECT s.starts_at FROM shows s
+                          WHERE show_sold_late_min(s.view) > 0 AND s.ends_at < $3 + interval '2 days'
+                            AND s.starts_at < $3 AND {sells} OFFSET 0) late))
+                     AND (s.starts_at >= $3 OR {sells})"
+                )
+            }
+        }
+    }
 }
 
 /// One show as the statement returns it: the digest of its view, four counts of seats, and its [`Position`].
@@ -72,8 +118,9 @@ impl Selection {
         let visible = match self.down_to {
             Visibility::Public => "show_is_listed(s.view)",
             Visibility::Private => "s.view->>'visibility' IS DISTINCT FROM 'draft'",
-            Visibility::Draft => "true",
+            Visibility::Draft => "NOT is_business_day(s.hall_id)",
         };
+        let from = self.begun.condition();
         let place = if self.near.is_some() { "JOIN cinemas c ON c.id = s.cinema_id" } else { "" };
         let views =
             if with_views { format!(", array_agg(view::text ORDER BY {order})") } else { String::new() };
@@ -84,7 +131,7 @@ impl Selection {
                        FROM shows s JOIN projected p ON p.show_id = s.id {place}
                       WHERE s.home = $11 AND {movie} AND {cinema} AND {visible}
                         AND ($5::float8 IS NULL) = ($6::float8 IS NULL)
-                        AND s.starts_at >= $3 AND s.starts_at < coalesce($4::timestamptz, 'infinity')
+                        AND {from} AND s.starts_at < coalesce($4::timestamptz, 'infinity')
                         AND ($7::bigint IS NULL OR ({distance}, s.starts_at, s.id) > ($7, $8::timestamptz, $9::uuid))
                       ORDER BY {order} LIMIT $10) page"
         )

@@ -27,7 +27,7 @@ pub(crate) use self::corrections::Corrector;
 pub(crate) use self::create::{NewShow, begin, own_prices, prepare};
 pub(crate) use self::http::manage::reason;
 pub use self::http::rendered_maps;
-use self::http::{events, manage, staff};
+use self::http::{delay, events, manage, staff};
 pub(crate) use self::rebooking::{book_hall, keep_booking};
 use crate::app::{App, States};
 use crate::feature::Feature;
@@ -48,6 +48,7 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/shows", Permission::RoleInBody("show", "write")),
     ("GET", "/v1/shows/{id}", Permission::Public),
     ("PATCH", "/v1/shows/{id}", Permission::Role("show", "write")),
+    ("PUT", "/v1/shows/{id}/delay", Permission::Role("show", "delay")),
     ("POST", "/v1/shows/{id}/cancel", Permission::Role("show", "cancel")),
     ("POST", "/v1/shows/{id}/blocks", Permission::Role("show", "block")),
     ("DELETE", "/v1/shows/{id}/blocks", Permission::Role("show", "block")),
@@ -62,6 +63,7 @@ fn routes() -> OpenApiRouter<App> {
     OpenApiRouter::new()
         .routes(routes!(http::list, http::post))
         .routes(routes!(http::read, manage::change))
+        .routes(routes!(delay::put))
         .routes(routes!(manage::cancel))
         .routes(routes!(manage::block, manage::unblock))
         .routes(routes!(http::seats))

@@ -48,7 +48,15 @@ pub struct ShowView {
     /// In the cinema's time zone, with its offset.
     #[schema(example = "2026-11-21T20:15:00+01:00")]
     pub starts_at_local: String,
-    /// The end of the film, after advertising and the interval.
+    /// How much later than `starts_at` the show begins. Absent if it is on time.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = 10)]
+    pub delay_min: Option<u16>,
+    /// `starts_at_local` plus `delay_min`. Absent if the show is on time.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(example = "2026-11-21T20:25:00+01:00")]
+    pub expected_start_local: Option<String>,
+    /// The end of the film, after a delay, advertising and the interval.
     pub ends_at: Timestamp,
     /// The business day for accounting. A show at 01:00 belongs to the previous day.
     #[schema(example = "2026-11-21")]
@@ -59,6 +67,9 @@ pub struct ShowView {
     /// Absent if all channels have their default.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sale_ends_min: Option<SaleEnds>,
+    /// How many seats can wait for payment at the counter. Absent if `terms.pay_at_counter` decides.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub counter_quota: Option<u16>,
     /// The main format. `attributes` has all.
     pub format: ShowFormat,
     #[schema(example = json!(["imax", "3d"]))]
@@ -143,6 +154,7 @@ impl ShowView {
     pub fn of(show: &Show) -> Self {
         let (facts, details) = (&show.plan.facts, &show.plan.facts.details);
         let [free, held, sold, blocked] = show.counts();
+        let delay_min = Some(show.delay_min).filter(|minutes| *minutes > 0);
         Self {
             id: facts.show,
             region: facts.home.clone(),
@@ -163,11 +175,14 @@ impl ShowView {
             cleaning_min: details.cleaning_min,
             starts_at: show.starts_at,
             starts_at_local: local_text(show.starts_at, &facts.time_zone),
-            ends_at: facts.ends_at(show.starts_at),
+            delay_min,
+            expected_start_local: delay_min.map(|_| local_text(show.begins_at(), &facts.time_zone)),
+            ends_at: show.ends_at(),
             business_date: business_date(show.starts_at, &facts.time_zone),
             time_zone: facts.time_zone.clone(),
             on_sale_at: show.on_sale_at,
             sale_ends_min: Some(details.sale_ends_min).filter(|ends| !ends.is_default()),
+            counter_quota: details.counter_quota,
             format: facts.format,
             attributes: facts.attributes(),
             audio_language: details.audio_language.clone(),

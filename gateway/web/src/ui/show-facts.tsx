@@ -8,7 +8,14 @@ import { showFacts as text } from '../text/show-facts.ts';
 type Facts = Partial<
   Pick<
     Show,
-    'age_rating' | 'attributes' | 'audio_language' | 'subtitle_language' | 'note' | 'advertising_min' | 'interval_min'
+    | 'age_rating'
+    | 'attributes'
+    | 'audio_language'
+    | 'subtitle_language'
+    | 'note'
+    | 'advertising_min'
+    | 'interval_min'
+    | 'delay_min'
   >
 >;
 
@@ -31,7 +38,7 @@ export const dotted = (parts: unknown[]): string => parts.filter(Boolean).join('
 
 /** `full` adds what matters for a visit: the ages, when the film begins, and the cinema's note. */
 export function ShowFacts({ show, full }: { show: Facts; full?: boolean }) {
-  const { age_rating, advertising_min, interval_min, note } = show;
+  const { age_rating, advertising_min, interval_min, note, delay_min } = show;
   const { label, min_age, accompanied_from } = age_rating ?? {};
   const version = dotted([label, ...showFacts(show)]);
   const visit = dotted([
@@ -48,6 +55,11 @@ export function ShowFacts({ show, full }: { show: Facts; full?: boolean }) {
       )}
       {full && visit && <p class="soft">{visit}</p>}
       {full && note && <p>{note}</p>}
+      {full && !!delay_min && (
+        <p>
+          <strong>{text.delay(delay_min)}</strong>
+        </p>
+      )}
     </>
   );
 }

@@ -5,7 +5,7 @@ use types::RefundId;
 
 use super::commands::ChangeShow;
 use super::events::{CorrectableFacts, DetailsChange, FactsCorrection, FilmChange};
-use crate::orders::Canceling;
+use crate::orders::{Canceling, follow_start};
 use crate::payments::{refund_ids, spread};
 use crate::pricing::{change_terms, settle_canceled_show};
 use crate::versions::MONEY;
@@ -29,7 +29,7 @@ pub(crate) fn on_sale(show: &Show, channel: SalesChannel, now: Timestamp) -> Res
     }
     let ends_at = show.sale_ends_at(channel);
     if now >= ends_at {
-        let why = if ends_at == show.starts_at { "the show has begun" } else { "the sale has ended" };
+        let why = if ends_at == show.begins_at() { "the show has begun" } else { "the sale has ended" };
         return Err(Refusal::NotOnSale(why));
     }
     Ok(())
@@ -38,12 +38,13 @@ pub(crate) fn on_sale(show: &Show, channel: SalesChannel, now: Timestamp) -> Res
 /// Changes the start, the sale, the prices, the seat limit, the details or the film. A show that has begun cannot be changed.
 pub(crate) fn change(show: &Show, command: &ChangeShow, now: Timestamp) -> Result<Vec<Event>, Refusal> {
     scheduled(show)?;
-    if now >= show.starts_at {
+    if now >= show.begins_at() {
         return Err(Refusal::WrongState("the show has begun"));
     }
     let mut events = Vec::new();
     if let Some(starts_at) = command.starts_at.filter(|at| *at != show.starts_at) {
         events.push(Event::Rescheduled { starts_at, was: Some(show.starts_at) });
+        events.extend(follow_start(show, starts_at, now));
     }
     if let Some(on_sale_at) = command.on_sale_at.filter(|at| *at != show.on_sale_at) {
         events.push(Event::OnSaleChanged { on_sale_at, was: show.on_sale_at });
@@ -153,7 +154,7 @@ impl Show {
     fn left_to_cancel(&self, version: u32) -> impl Iterator<Item = WithId<'_, Reservation>> {
         self.reservations.values().filter(move |reservation| {
             let is_left = reservation.is_live() || (version >= MONEY && self.has_fees_to_return(reservation));
-            is_left && !self.payments_of(reservation).any(|payment| payment.is_open())
+            is_left && crate::orders::no_payment_under_way(self, reservation).is_ok()
         })
     }
 

@@ -15,6 +15,7 @@ pub const MAX_ADVERTISING_MIN: u16 = 120;
 pub const MAX_INTERVAL_MIN: u16 = 120;
 pub const MAX_CLEANING_MIN: u16 = 240;
 pub const USUAL_CLEANING_MIN: u16 = 20;
+const MAX_COUNTER_QUOTA: u16 = 5_000;
 const MAX_NOTE_CHARS: usize = 300;
 /// A week before the start, and a day after it.
 const SALE_ENDS_MIN: std::ops::RangeInclusive<i16> = -10_080..=1_440;
@@ -31,6 +32,9 @@ pub struct ShowDetails {
     pub cleaning_min: u16,
     #[serde(skip_serializing_if = "is_default")]
     pub sale_ends_min: SaleEnds,
+    /// In seats; it replaces [`crate::PayAtCounter::quota_percent`].
+    #[serde(skip_serializing_if = "is_default")]
+    pub counter_quota: Option<u16>,
     #[serde(skip_serializing_if = "is_default")]
     pub audio_language: Option<String>,
     #[serde(skip_serializing_if = "is_default")]
@@ -56,6 +60,7 @@ impl Default for ShowDetails {
             interval_min: 0,
             cleaning_min: USUAL_CLEANING_MIN,
             sale_ends_min: SaleEnds::default(),
+            counter_quota: None,
             audio_language: None,
             subtitle_language: None,
             attributes: Vec::new(),
@@ -116,13 +121,13 @@ impl SaleEnds {
 impl Show {
     pub fn sale_ends_at(&self, channel: SalesChannel) -> Timestamp {
         let facts = &self.plan.facts;
-        let (stated, film_ends_at) = (facts.details.sale_ends_min, facts.ends_at(self.starts_at));
+        let (stated, film_ends_at) = (facts.details.sale_ends_min, self.ends_at());
         let minutes = match channel {
             SalesChannel::Online => stated.online.or(Some(0)),
             SalesChannel::Partner => stated.partner.or(Some(0)),
             SalesChannel::Counter => stated.counter,
         };
-        let after_start = |minutes: i16| self.starts_at + SignedDuration::from_mins(minutes.into());
+        let after_start = |minutes: i16| self.begins_at() + SignedDuration::from_mins(minutes.into());
         minutes.map_or(film_ends_at, after_start).min(film_ends_at)
     }
 }
@@ -134,6 +139,7 @@ pub struct DetailsPatch {
     pub interval_min: Option<u16>,
     pub cleaning_min: Option<u16>,
     pub sale_ends_min: Option<SaleEnds>,
+    pub counter_quota: Option<Option<u16>>,
     pub audio_language: Option<Option<String>>,
     pub subtitle_language: Option<Option<String>>,
     pub format: Option<ShowFormat>,
@@ -147,12 +153,13 @@ impl DetailsPatch {
     /// The patch with its texts in their normal form. Reports invalid fields. A blank text removes the value.
     #[must_use]
     pub fn checked(mut self, fault: &mut impl FnMut(String, String)) -> Self {
-        for (field, minutes, most) in [
+        for (field, number, most) in [
             ("advertising_min", self.advertising_min, MAX_ADVERTISING_MIN),
             ("interval_min", self.interval_min, MAX_INTERVAL_MIN),
             ("cleaning_min", self.cleaning_min, MAX_CLEANING_MIN),
+            ("counter_quota", self.counter_quota.flatten(), MAX_COUNTER_QUOTA),
         ] {
-            if minutes.is_some_and(|minutes| minutes > most) {
+            if number.is_some_and(|number| number > most) {
                 fault(field.into(), format!("must be between 0 and {most}"));
             }
         }
@@ -193,6 +200,7 @@ impl DetailsPatch {
             interval_min: self.interval_min.unwrap_or(old.interval_min),
             cleaning_min: self.cleaning_min.unwrap_or(old.cleaning_min),
             sale_ends_min: self.sale_ends_min.unwrap_or(old.sale_ends_min),
+            counter_quota: self.counter_quota.unwrap_or(old.counter_quota),
             audio_language: text(&self.audio_language, &old.audio_language),
             subtitle_language: text(&self.subtitle_language, &old.subtitle_language),
             attributes,

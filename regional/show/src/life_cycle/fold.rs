@@ -10,7 +10,7 @@ use crate::{Show, ShowStatus};
 impl Show {
     pub(crate) fn rescheduled(&mut self, starts_at: Timestamp) {
         self.record_time_change();
-        self.starts_at = starts_at;
+        (self.starts_at, self.delay_min) = (starts_at, 0);
     }
 
     pub(crate) fn on_sale_changed(&mut self, on_sale_at: Option<Timestamp>) {

@@ -4,6 +4,7 @@ use jiff::{SignedDuration, Timestamp};
 use types::{ReservationId, UserId};
 
 use super::commands::{ChangeSeats, ForGuest, Reserve};
+use super::counter::within_quota;
 use super::events::{Rule, SeatLine};
 use super::items::order_items;
 use super::limits::{
@@ -132,6 +133,9 @@ pub(crate) fn change_seats(
     // staff waived it or another reservation used it up.
     let more = seats.len().saturating_sub(reservation.seats.len());
     let limited = |check: &dyn Fn() -> Result<(), Refusal>| if more == 0 { Ok(()) } else { check() };
+    if reservation.pays_at_counter {
+        limited(&|| within_quota(show, &reservation, more, serves))?;
+    }
     let checks: Checks<'_> = &[
         (Rule::SeatLimit, &|| {
             limited(&|| within_limit(show, show.seats_of(customer) + more))?;
@@ -207,7 +211,12 @@ fn reserved(show: &Show, id: ReservationId) -> Result<WithId<'_, Reservation>, R
     }
 }
 
+pub(crate) const IN_BASKET: Refusal = Refusal::WrongState("a till is selling seats; try again in a moment");
+
 pub(crate) fn no_payment_under_way(show: &Show, reservation: &Reservation) -> Result<(), Refusal> {
+    if show.is_in_basket(reservation) {
+        return Err(IN_BASKET);
+    }
     let open = show.payments_of(reservation).find(|payment| payment.is_open());
     open.map_or(Ok(()), |payment| Err(Refusal::PaymentUnderWay(payment.id)))
 }

@@ -59,9 +59,11 @@ impl Show {
     ) -> Result<(), String> {
         let slot = self.slot(reservation)?;
         let held = &mut self.reservations[slot];
-        self.deadlines.remove(&(held.expires_at, slot));
-        held.expires_at = expires_at.into();
-        self.deadlines.insert((held.expires_at, slot));
+        let was = std::mem::replace(&mut held.expires_at, expires_at.into());
+        // A reservation with a pending payment has no deadline, and must not get one.
+        if self.deadlines.remove(&(was, slot)) {
+            self.deadlines.insert((held.expires_at, slot));
+        }
         Ok(())
     }
 
@@ -234,6 +236,7 @@ impl Reservation {
             created_at: group.at.into(),
             updated_at: group.at.into(),
             expires_at: (*expires_at).into(),
+            pays_at_counter: false,
             held_since: held_since.unwrap_or(group.at).into(),
             origin: origin.map(|origin| origin.0.to_ne_bytes()),
             payments: None,

@@ -13,7 +13,7 @@ use crate::pricing::{Refundable, credited};
 use crate::{Credit, Event, OrderedItem, Quote, Refusal, SalesChannel, Show, Terms};
 
 /// The event that replaces the items `had` of a reservation, unless they are the `wanted` ones.
-pub(super) fn order_items(
+pub(crate) fn order_items(
     terms: Option<&Terms>,
     reservation: ReservationId,
     had: &[OrderedItem],
@@ -33,7 +33,8 @@ pub(crate) fn change_items(
     now: Timestamp,
 ) -> Result<Vec<Event>, Refusal> {
     let reservation = unpaid(show, id, now)?;
-    on_sale(show, SalesChannel::of(reservation.customer, reservation.origin()), now)?;
+    let channel = SalesChannel::of(reservation.customer, reservation.origin());
+    on_sale(show, if reservation.pays_at_counter { SalesChannel::Counter } else { channel }, now)?;
     let had = reservation.order.as_deref().map(|order| order.items.as_slice()).unwrap_or_default();
     let Some(changed) = order_items(reservation.terms(), id, had, items)? else { return Ok(Vec::new()) };
     within_change_limit(show, &reservation)?;

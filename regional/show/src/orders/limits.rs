@@ -71,7 +71,9 @@ pub(super) fn had(show: &Show, customer: Option<UserId>, now: Timestamp) -> Had 
     let mut had = Had { seats: 0, held_since: None };
     for reservation in show.of_customer(customer) {
         had.seats += reservation.seats.len();
-        if !reservation.has_tickets() && now < held_until(show, &reservation) + show.plan.hold() {
+        // The quota limits the seats that wait for the counter.
+        let is_hold = !reservation.has_tickets() && !reservation.pays_at_counter;
+        if is_hold && now < held_until(show, &reservation) + show.plan.hold() {
             let since = reservation.held_since.time();
             had.held_since = Some(had.held_since.map_or(since, |earlier| earlier.min(since)));
         }

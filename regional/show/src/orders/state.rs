@@ -73,6 +73,8 @@ pub struct Reservation {
     pub created_at: Moment,
     pub updated_at: Moment,
     pub expires_at: Moment,
+    /// Whether it was kept for payment at the counter, however it ended.
+    pub pays_at_counter: bool,
     /// Since when the buyer has held seats without paying. Earlier than `created_at` if holds followed each other.
     pub held_since: Moment,
     /// Stored as bytes, which need no alignment.
@@ -143,6 +145,18 @@ impl Reservation {
         self.seller.as_deref().copied()
     }
 
+    /// Whether it is food and drink without a ticket.
+    pub fn is_food(&self) -> bool {
+        self.order.as_ref().is_some_and(|order| order.is_food)
+    }
+
+    /// Whether it was ever paid completely.
+    pub fn was_sold(&self) -> bool {
+        self.has_tickets()
+            || (self.is_food()
+                && matches!(self.status, ReservationStatus::Paid | ReservationStatus::Refunded))
+    }
+
     pub fn has_tickets(&self) -> bool {
         !self.tickets.is_empty()
     }
@@ -201,7 +215,7 @@ impl Show {
 
 packed!(struct Reservation {
     own, reference, customer, purpose, seller, contact, details, seats, given_up, order, receipt, status,
-    created_at, updated_at, expires_at, held_since, origin, payments, tickets, moves, changes, waivers,
+    created_at, updated_at, expires_at, pays_at_counter, held_since, origin, payments, tickets, moves, changes, waivers,
 });
 packed!(
     enum Purpose {

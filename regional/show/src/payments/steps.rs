@@ -212,7 +212,11 @@ pub fn payment_deadline(show: &Show, payment: &Payment) -> Timestamp {
         return started_at;
     }
     let hold = SignedDuration::from_secs(show.plan.facts.rules.hold_secs.into());
-    show.reservation_of(payment).expires_at.time().max(started_at + TIME_AT_BANK.min(hold))
+    let reservation = show.reservation_of(payment);
+    let expires_at = reservation.expires_at.time();
+    // Seats can wait for the counter for weeks, but the provider is not asked about a payment for so long.
+    let end = if reservation.pays_at_counter { expires_at.min(started_at + hold) } else { expires_at };
+    end.max(started_at + TIME_AT_BANK.min(hold))
 }
 
 /// The work that a show has left for the reconciler.

@@ -8,9 +8,9 @@ use types::Money;
 use utoipa::ToSchema;
 
 use super::tax::{Rate, Tax, TaxRate};
-use crate::RefundTier;
 use crate::snapshot::packed;
-use crate::versions::{MONEY, ORDERS};
+use crate::versions::{MONEY, ORDERS, PAY_AT_COUNTER};
+use crate::{PayAtCounter, RefundTier};
 
 /// What an order costs beyond the prices of its seats. A reservation keeps the terms under which it was made.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -52,6 +52,9 @@ pub struct Terms {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 1, maximum = 100000, example = 5)]
     pub cash_rounding: Option<u32>,
+    /// By default only staff take such reservations, for half of the seats and until 30 minutes before the start.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pay_at_counter: Option<PayAtCounter>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -183,6 +186,9 @@ impl Terms {
 
     /// The lowest platform version that knows the fields in use.
     pub fn version(&self) -> u32 {
+        if self.pay_at_counter.is_some() {
+            return PAY_AT_COUNTER;
+        }
         let is_newer = !self.ticket_taxes.is_empty()
             || self.own_ticket_tax
             || self.refund_tiers.is_some()

@@ -14,6 +14,7 @@ const MAX_LABEL_CHARS: usize = 100;
 const MAX_ADDRESS_CHARS: usize = 300;
 const MAX_PER_ORDER: u32 = 100;
 const MAX_TIERS: usize = 10;
+const EARLIEST_RELEASE_MIN: u16 = 1_440;
 const LONGEST_DEADLINE_SECS: i64 = 365 * 24 * 3600;
 /// 1,000 units of a currency with two decimals.
 const LARGEST_CASH_STEP: u32 = 100_000;
@@ -66,6 +67,12 @@ impl Terms {
                 .fail("cash_rounding", format!("must be 1 to {LARGEST_CASH_STEP} minor units of {currency}"));
         }
         self.cash_rounding = self.cash_rounding.filter(|step| *step > 1);
+        if self.pay_at_counter.is_some_and(|counter| counter.release_min > EARLIEST_RELEASE_MIN) {
+            check.fail("pay_at_counter.release_min", format!("must be between 0 and {EARLIEST_RELEASE_MIN}"));
+        }
+        if self.pay_at_counter.is_some_and(|counter| counter.quota_percent > 100) {
+            check.fail("pay_at_counter.quota_percent", "must be between 0 and 100".into());
+        }
         if check.errors.is_empty() { Ok(self) } else { Err(check.errors) }
     }
 }

@@ -73,7 +73,9 @@ pub(crate) fn change_hall(
         reason: same[0].1.to_owned(),
     }));
     events.extend(reprice(show, command));
-    events.extend(other_changes);
+    let is_of_canceled =
+        |event: &Event| event.facts().reservation.is_some_and(|order| unplaced.contains(&order.id));
+    events.extend(other_changes.into_iter().filter(|event| !is_of_canceled(event)));
     Ok(events)
 }
 

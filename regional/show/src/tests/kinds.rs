@@ -14,7 +14,14 @@ fn ids(show: &Show) -> BTreeSet<String> {
 }
 
 fn own_data(show: &Show) -> impl PartialEq {
-    (show.plan.facts.clone(), show.terms().cloned(), show.status, show.starts_at, show.on_sale_at)
+    (
+        show.plan.facts.clone(),
+        show.terms().cloned(),
+        show.status,
+        show.starts_at,
+        show.delay_min,
+        show.on_sale_at,
+    )
 }
 
 fn if_new<Id: ToString>(touch: Option<Touch<Id>>) -> Option<String> {

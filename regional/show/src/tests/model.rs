@@ -87,6 +87,19 @@ fn random_exchanges_vouchers_and_gift_cards_leave_nothing_in_the_reports() {
     explore(10, &cinema::stories(STEPS), cinema::run_case, &goals);
 }
 
+#[test]
+fn random_delays_and_reservations_for_the_counter_are_decided_as_the_slow_model_decides() {
+    let goals = [
+        "KeptForCounter",
+        "Delayed",
+        "Extended",
+        "CounterNotOffered",
+        "CounterQuotaReached",
+        "the show is over",
+    ];
+    explore(15, &story::stories_of_the_counter(STEPS), run_case, &goals);
+}
+
 /// Runs stories with this percentage of `MODEL_COMMANDS`. They must reach the events and refusals in `goals`.
 fn explore<S: std::fmt::Debug>(
     percent: u64,

@@ -9,7 +9,7 @@ const PAGE: &str = include_str!("../../../../docs/reference/selling.md");
 
 /// The number of refusals. A new one compiles only after it gets a number in [`kind`], and the test fails
 /// until [`story`] reaches it.
-const KINDS: usize = 36;
+const KINDS: usize = 38;
 
 fn kind(refusal: &Refusal) -> usize {
     match refusal {
@@ -49,6 +49,8 @@ fn kind(refusal: &Refusal) -> usize {
         Refusal::ShowChanged { .. } => 33,
         Refusal::SeatNotNamed => 34,
         Refusal::DoNotFit(_) => 35,
+        Refusal::CounterNotOffered(_) => 36,
+        Refusal::CounterQuotaReached { .. } => 37,
     }
 }
 
@@ -207,6 +209,12 @@ fn story() -> Vec<Refusal> {
 
     let stale = ChangeShow { own_runtime_min: Some(90), if_revision: Some(7), ..ChangeShow::default() };
     no(refused(tested.execute(Command::ChangeShow(stale))));
+
+    let mut busy = Stage::new();
+    let reservation = busy.reserve(UserId::new(), &["A3", "A4", "B1", "B2", "B3"]).unwrap();
+    for by_staff in [false, true] {
+        no(refused(busy.execute(Command::KeepForCounter { reservation, by_staff })));
+    }
 
     let too_new = Decision::Do(vec![Event::ItemsHandedOut { reservation: held }]);
     if let Decision::Refuse(refusal) = too_new.within_version(1) {

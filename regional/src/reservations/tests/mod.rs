@@ -1,6 +1,7 @@
 mod attacks;
 mod bounds;
 mod corrections;
+mod counter;
 mod exports;
 mod lines;
 mod orders;

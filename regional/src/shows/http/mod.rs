@@ -1,5 +1,6 @@
 //! The API for shows.
 
+pub(super) mod delay;
 pub(super) mod events;
 pub(super) mod manage;
 pub(super) mod staff;
@@ -20,7 +21,7 @@ use serde::Deserialize;
 use show::{SeatType, Show, Visibility, best_seats};
 
 use super::create::{NewShow, create};
-use super::list::{Selection, position};
+use super::list::{Begun, Selection, position};
 use super::view::{ShowView, Suggestion};
 use crate::app::App;
 use crate::cinemas::model::parse_point;
@@ -43,9 +44,11 @@ pub(super) async fn hide_books(mut request: Request) -> Result<Request, Problem>
 pub(super) struct ShowSearch {
     movie_id: Option<MovieId>,
     cinema_id: Option<CinemaId>,
-    /// Return shows that start at this time or later. The default is now.
+    /// Return shows that start at this time or later. The default is now, together with earlier shows that are still sold online.
     #[param(value_type = Option<String>, format = DateTime)]
     from: Option<Timestamp>,
+    /// With `true`, also return the shows that have begun at `from` and not ended.
+    running: Option<bool>,
     /// Return shows that start before this time.
     #[param(value_type = Option<String>, format = DateTime)]
     to: Option<Timestamp>,
@@ -87,6 +90,7 @@ pub(super) async fn list(
         movie: query.movie_id,
         cinema: query.cinema_id,
         from: query.from.unwrap_or_else(common::clock::now),
+        begun: Begun::of(query.from, query.running),
         to: query.to,
         after: position(&paging)?,
         near: query.near.as_deref().map(parse_point).transpose()?,

@@ -12,7 +12,7 @@ use show::Visibility;
 
 use crate::app::App;
 use crate::cinemas;
-use crate::shows::list::{Selection, position};
+use crate::shows::list::{Begun, Selection, position};
 use crate::shows::view::ShowView;
 use crate::stand_in::ServedRegion;
 
@@ -20,9 +20,11 @@ use crate::stand_in::ServedRegion;
 #[serde(deny_unknown_fields)]
 #[into_params(parameter_in = Query)]
 pub struct ShowPeriod {
-    /// Return shows that start at this time or later. The default is now.
+    /// Return shows that start at this time or later. The default is now, together with earlier shows that are still sold online.
     #[param(value_type = Option<String>, format = DateTime)]
     from: Option<Timestamp>,
+    /// With `true`, also return the shows that have begun at `from` and not ended.
+    running: Option<bool>,
     /// Return shows that start before this time.
     #[param(value_type = Option<String>, format = DateTime)]
     to: Option<Timestamp>,
@@ -67,8 +69,9 @@ pub async fn list(
         Visibility::Public
     };
     let (from, to) = (query.from.unwrap_or_else(common::clock::now), query.to);
+    let begun = Begun::of(query.from, query.running);
     let selection =
-        Selection { home, movie: None, cinema: Some(id), from, to, near: None, after, limit, down_to };
+        Selection { home, movie: None, cinema: Some(id), from, begun, to, near: None, after, limit, down_to };
     app.projection_queue.caught_up().await;
     let mut response = selection.answer(&app, &conditions).await?;
     ServedRegion(selection.home).state_age(&app, response.headers_mut());

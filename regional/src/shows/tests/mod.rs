@@ -3,6 +3,7 @@
 
 mod corrections;
 mod details;
+mod late;
 mod list;
 
 use std::net::SocketAddr;

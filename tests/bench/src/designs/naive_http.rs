@@ -184,6 +184,8 @@ impl Naive {
             breakdown: None,
             refund_tiers: None,
             full_refund_until_local: None,
+            pay_at_counter: false,
+            pay_by_local: None,
             items_handed_out_at: None,
             created_at: now,
             updated_at: now,

@@ -2,6 +2,7 @@
 
 import type { Show } from '../../api/types.ts';
 import { calendarDay } from '../../ui/business-day.ts';
+import { beginsAt, saleEndsAt } from '../../ui/sale.ts';
 
 export interface Day {
   /** A business day: a show at one in the morning belongs to the evening before. */
@@ -11,9 +12,11 @@ export interface Day {
   shows: Show[];
 }
 
-/** Scheduled shows that have not begun, by business day, soonest first. */
+/** Scheduled shows that have not begun or are still sold online, by business day, soonest first. */
 export function byDay(shows: Show[], now: number): Day[] {
-  const open = shows.filter(show => show.status === 'scheduled' && Date.parse(show.starts_at) > now);
+  const open = shows.filter(
+    show => show.status === 'scheduled' && (beginsAt(show) > now || saleEndsAt(show, 'online') > now),
+  );
   const days = Map.groupBy(open, show => show.business_date);
   // Cinemas in different time zones may be in different days. Only one of these days can be called today.
   const today = [...new Set(open.map(show => show.time_zone))].map(zone => calendarDay(zone, now)).sort()[0]!;

@@ -1,5 +1,6 @@
 import type { Show } from '../../api/types.ts';
 import { browse } from '../../text/browse.ts';
+import { showFacts as factsText } from '../../text/show-facts.ts';
 import { placeOf } from '../../ui/country.ts';
 import { dotted, showFacts } from '../../ui/show-facts.tsx';
 import { clockTime } from '../../ui/time.ts';
@@ -16,6 +17,7 @@ export const ShowTimes = ({ shows }: { shows: Show[] }) => (
           <a class={`time ${room}`} href={`/shows/${show.id}`}>
             <strong>{clockTime(show.starts_at_local, placeOf(show))}</strong>
             <span>{room === 'plenty' ? show.hall_name : browse.room[room]}</span>
+            {!!show.delay_min && <span class="note">{factsText.delay(show.delay_min)}</span>}
             {version && <span class="version">{version}</span>}
             {show.note && <span class="note">{show.note}</span>}
           </a>

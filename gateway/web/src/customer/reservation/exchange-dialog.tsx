@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 
 import { once } from '../../api/attempt.ts';
 import { call, read } from '../../api/client.ts';
+import { now } from '../../api/clock.ts';
 import type { ReservedSeat, Show } from '../../api/types.ts';
 import { isAnonymous, ticketTitle, wantedSeat } from '../../order/places.ts';
 import { pricingOf } from '../../order/pricing.ts';
@@ -15,6 +16,7 @@ import { Button } from '../../ui/button.tsx';
 import { useLoad, useSubmit } from '../../ui/hooks.ts';
 import { money } from '../../ui/money.ts';
 import { ProblemNote } from '../../ui/problem.tsx';
+import { saleEndsAt } from '../../ui/sale.ts';
 import { dateAndTime } from '../../ui/time.ts';
 import { Map } from '../show/map.tsx';
 import { priceOf, usualCategory } from '../show/selection.ts';
@@ -27,7 +29,7 @@ export function ExchangeDialog(props: Props) {
   const { seats, show_id, total } = props.reservation;
   const [showId, setShowId] = useState(show_id);
   const [kept, setKept] = useState<string[]>([]);
-  const shows = useLoad(() => showings(show_id));
+  const shows = useLoad(() => showings(show_id, props.page.startsWith('/staff') ? 'counter' : 'online'));
   const old = seats.filter(({ seat }) => !kept.includes(seat));
   const toggle = (seat: string) =>
     setKept(kept.includes(seat) ? kept.filter(other => other !== seat) : [...kept, seat]);
@@ -64,13 +66,21 @@ export function ExchangeDialog(props: Props) {
   );
 }
 
-/** A show, and the coming ones of its film in the same cinema. */
-async function showings(id: string): Promise<Show[]> {
+/** A show, and the others of its film in the same cinema whose sale has not ended. */
+async function showings(id: string, channel: 'online' | 'counter'): Promise<Show[]> {
   const own = await read('/v1/shows/{id}', { path: { id } });
   const { items } = await read('/v1/shows', {
-    query: { cinema_id: own.cinema_id, movie_id: own.movie_id, limit: 200 },
+    query: {
+      cinema_id: own.cinema_id,
+      movie_id: own.movie_id,
+      limit: 200,
+      ...(channel === 'counter' && { running: true }),
+    },
   });
-  return [own, ...items.filter(show => show.id !== id && show.status === 'scheduled')];
+  return [
+    own,
+    ...items.filter(show => show.id !== id && show.status === 'scheduled' && saleEndsAt(show, channel) > now()),
+  ];
 }
 
 function NewSeats({ show, hall, old, reservation, page, onClose }: Props & ShowAndHall & { old: ReservedSeat[] }) {

@@ -7,6 +7,7 @@ import { booking as text } from '../../text/booking.ts';
 import { Button } from '../../ui/button.tsx';
 import type { Deadline } from '../../ui/deadline.ts';
 import { useSubmit } from '../../ui/hooks.ts';
+import { lazy } from '../../ui/lazy.tsx';
 import { ProblemNote } from '../../ui/problem.tsx';
 import { CodeButton } from './code-button.tsx';
 import { Countdown } from './countdown.tsx';
@@ -15,9 +16,13 @@ import { Pay } from './pay.tsx';
 import { Seats } from './seats.tsx';
 import { usePending } from './use-pending.ts';
 
+const Kept = lazy(async () => (await import('./counter.tsx')).Kept);
+const CounterChoice = lazy(async () => (await import('./counter.tsx')).CounterChoice);
+
 interface Props {
   reservation: Reservation;
-  terms: Show['terms'];
+  /** The show, if it has terms. */
+  offer: Show | undefined;
   pending: Payment | undefined;
   isTest: boolean;
   hasFailed: boolean;
@@ -25,7 +30,7 @@ interface Props {
   reload: () => Promise<void>;
 }
 
-export function Held({ reservation, terms, pending, isTest, hasFailed, deadline, reload }: Props) {
+export function Held({ reservation, offer, pending, isTest, hasFailed, deadline, reload }: Props) {
   const { id, show_id, seats } = reservation;
   const action = usePending(pending?.id, reload);
   const giveBack = useSubmit(async () => {
@@ -37,10 +42,15 @@ export function Held({ reservation, terms, pending, isTest, hasFailed, deadline,
   const isOther = !reservation.show.free_seating && suggested.some(seat => !names.includes(seat));
   return (
     <>
-      {!pending && <Countdown deadline={deadline} onEnd={reload} />}
+      {!pending
+        && (reservation.pay_at_counter ? (
+          <Kept reservation={reservation} deadline={deadline} onEnd={reload} />
+        ) : (
+          <Countdown deadline={deadline} onEnd={reload} />
+        ))}
       {isOther && <p class="notice">{text.otherSeats(suggested, names)}</p>}
       <Seats reservation={reservation} />
-      <Order reservation={reservation} terms={terms} onChange={pending ? undefined : reload} />
+      <Order reservation={reservation} terms={offer?.terms} onChange={pending ? undefined : reload} />
       {action && (
         <section class="notice pending" role="status">
           <h2>{text.actionTitle}</h2>
@@ -59,6 +69,9 @@ export function Held({ reservation, terms, pending, isTest, hasFailed, deadline,
         <>
           {!pending && <CodeButton reservation={reservation} reload={reload} />}
           <Pay reservation={reservation} isTest={isTest} hasFailed={hasFailed} onPaid={reload} />
+          {offer?.terms?.pay_at_counter?.online && (
+            <CounterChoice reservation={reservation} show={offer} onKept={reload} />
+          )}
           <p class="actions">
             <a class="button" href={`/shows/${show_id}?change=${id}`}>
               {text.changeSeats}

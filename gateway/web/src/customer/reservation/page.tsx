@@ -20,14 +20,14 @@ import { clockTime, longDate, setPageCurrency } from '../../ui/time.ts';
 import { useShop } from '../shop/use-shop.ts';
 import { ExchangeNote } from './exchange.tsx';
 import { Held } from './held.tsx';
-import { LostLinks } from './lost-links.tsx';
 import { Order } from './order.tsx';
-import { Over } from './over.tsx';
 import { type Codes, loadCodes, loadReservation, savedTickets, saveTickets } from './saved.ts';
 import { useSaved } from './use-saved.ts';
 import { Tickets } from './tickets.tsx';
 
 const FirstPassword = lazy(async () => (await import('../account/first-password.tsx')).FirstPassword);
+const LostLinks = lazy(async () => (await import('./lost-links.tsx')).LostLinks);
+const Over = lazy(async () => (await import('./over.tsx')).Over);
 
 /**
  * Mails link to `/account/tickets?reservation=rsv_…`. For guests, who have no password, the link also has a token. New
@@ -55,7 +55,7 @@ if (token) {
 /** Stays true when the guest sets a password here, so that the page can say what happens next. */
 const cameAsGuest = !!visitor.value?.guest;
 
-let terms: Show['terms'];
+let offer: Show | undefined;
 
 async function load() {
   const { reservation, requestedAt, ...rest } = await loadReservation(id);
@@ -64,9 +64,9 @@ async function load() {
   // Loaded before the page is shown, so that the menu does not move the button that pays. Paying works without it.
   if (reservation.breakdown) {
     const path = { id: reservation.show_id };
-    terms ??= (await read('/v1/shows/{id}', { path }).catch(() => undefined))?.terms;
+    offer ??= await read('/v1/shows/{id}', { path }).catch(() => undefined);
   }
-  return { ...rest, reservation, terms, deadline: deadline(reservation.expires_in_seconds, requestedAt) };
+  return { ...rest, reservation, offer, deadline: deadline(reservation.expires_in_seconds, requestedAt) };
 }
 
 function ReservationPage() {
@@ -124,7 +124,7 @@ function ReservationPage() {
       ) : (
         <Over reservation={reservation} />
       )}
-      {status !== 'reserved' && <Order reservation={reservation} terms={data?.terms} />}
+      {status !== 'reserved' && <Order reservation={reservation} terms={data?.offer?.terms} />}
       {data && status === 'paid' && cameAsGuest && (
         <details class="offer">
           <summary>{guestText.offer}</summary>

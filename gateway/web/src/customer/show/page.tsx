@@ -20,7 +20,15 @@ import { Places, ShowFacts, StillHeld } from './lazy.tsx';
 /** `?change=rsv_…` selects new seats for an unpaid reservation. */
 const changed = new URLSearchParams(location.search).get('change');
 const id = idInAddress();
-const FACTS = ['age_rating', 'audio_language', 'subtitle_language', 'note', 'advertising_min', 'interval_min'] as const;
+const FACTS = [
+  'age_rating',
+  'audio_language',
+  'subtitle_language',
+  'note',
+  'advertising_min',
+  'interval_min',
+  'delay_min',
+] as const;
 const feed = followSeats(id);
 // The browser may restore the page from its back/forward cache with outdated seats.
 addEventListener('pageshow', event => {

@@ -11,6 +11,7 @@ import { ReceiptsLink } from '../../order/receipts-link.tsx';
 import { booking as bookingText } from '../../text/booking.ts';
 import { bookings as text } from '../../text/bookings.ts';
 import { corrections } from '../../text/corrections.ts';
+import { payAtCounter } from '../../text/pay-at-counter.ts';
 import { ui } from '../../text/ui.ts';
 import { Button } from '../../ui/button.tsx';
 import { useLoad, useSubmit } from '../../ui/hooks.ts';
@@ -74,6 +75,9 @@ export function Booking({ reservation, onChange }: Props) {
         <p class="soft">{text.bookedAt(instant(reservation.created_at))}</p>
       </header>
       {reservation.imported && <p class="notice">{text.imported(barcodes.join(', '))}</p>}
+      {status === 'reserved' && reservation.pay_by_local && (
+        <p class="notice">{payAtCounter.payBy(dateAndTime(reservation.pay_by_local, reservation.total.currency))}</p>
+      )}
       <ExchangeNote reservation={reservation} page={PAGE} />
       <div class="table">
         <table>
@@ -123,7 +127,12 @@ export function Booking({ reservation, onChange }: Props) {
         {!reservation.imported && <ReceiptsLink reservation={reservation} />}
         {status === 'reserved' && (
           <>
-            <a class="button primary" href={`/staff/counter/${show_id}?reservation=${id}`}>
+            {!reservation.exchanged_from && (
+              <a class="button primary" href={`/staff/till?show=${show_id}&reservation=${id}`}>
+                {text.payAtTill}
+              </a>
+            )}
+            <a class="button" href={`/staff/counter/${show_id}?reservation=${id}`}>
               {text.changeOrPay}
             </a>
             <Button busy={release.busy} onClick={release.run}>

@@ -33,6 +33,8 @@ export interface Facts {
   free_seating: boolean;
   on_sale_at: string | null;
   sale_ends_min: Schemas['SaleEnds'];
+  /** Null or absent: the share of the price card. */
+  counter_quota?: number | null;
   max_seats_per_customer: number | null;
   single_gap_rule: boolean;
   re_entry: boolean;
@@ -64,6 +66,7 @@ export function factsOf(show: Show): Facts {
     free_seating: !!show.free_seating,
     on_sale_at: show.on_sale_at ? normal(show.on_sale_at) : null,
     sale_ends_min: show.sale_ends_min ?? {},
+    counter_quota: show.counter_quota ?? null,
     max_seats_per_customer: show.max_seats_per_customer ?? null,
     single_gap_rule: show.single_gap_rule,
     re_entry: show.re_entry,

@@ -155,6 +155,15 @@ export function SaleRules({ desk, facts, set, isNew, sale, onSale }: RulesProps)
           ))}
         </div>
       </fieldset>
+      <NumberField
+        label={text.counterQuota}
+        name="counter_quota"
+        hint={text.counterQuotaHint}
+        min={0}
+        max={5000}
+        value={facts.counter_quota ?? undefined}
+        onChange={seats => set({ counter_quota: seats ?? null })}
+      />
       {check('free_seating', text.freeSeating)}
       {!facts.free_seating && check('single_gap_rule', text.gaps, !isNew)}
       {check('re_entry', text.reEntry, !isNew)}

@@ -6,6 +6,7 @@ import { DEFAULT_TIERS, inUnits, type Unit, UNIT_SECS } from '../../order/tiers.
 import { prices as text } from '../../text/prices.ts';
 import { ui } from '../../text/ui.ts';
 import { categoryName } from '../../ui/category.ts';
+import { USUAL_COUNTER_TERMS } from '../../ui/sale.ts';
 import { parseAmount, plainAmount } from '../frame/amounts.ts';
 import { cell } from './price-table.ts';
 import { newKey, type RateDraft, rateDraft, rateOf } from './rates.ts';
@@ -51,6 +52,7 @@ export interface Draft {
   /** Without `subjects`, a change applies to everything. */
   taxChanges: { key: string; day: string; subjects: string[]; rate: RateDraft }[];
   cashStep: string;
+  counter: { online: boolean; release: string; quota: string };
   excludesTax: boolean;
   company: string;
   address: string;
@@ -59,6 +61,7 @@ export interface Draft {
 
 export function draftOf({ rules, terms, currency, tax_changes = [] }: PriceCard): Draft {
   const { categories = [], fees = [], items = [], seller } = terms;
+  const { online, release_min, quota_percent } = terms.pay_at_counter ?? USUAL_COUNTER_TERMS;
   const codes = new Set([
     ...rules.flatMap(({ prices }) => prices.map(({ category }) => category)),
     ...categories.map(({ code }) => code),
@@ -110,6 +113,7 @@ export function draftOf({ rules, terms, currency, tax_changes = [] }: PriceCard)
       rate: rateDraft(change.tax_ppm, change.taxes),
     })),
     cashStep: terms.cash_rounding ? plainAmount({ amount: terms.cash_rounding, currency }) : '',
+    counter: { online, release: String(release_min), quota: String(quota_percent) },
     excludesTax: !!terms.prices_exclude_tax,
     company: seller?.name ?? '',
     address: seller?.address ?? '',
@@ -151,6 +155,11 @@ function cashStepOf(typed: string, currency: string): number {
   throw invalid('terms.cash_rounding', text.between(plain(1), plain(LARGEST_CASH_STEP)));
 }
 
+function counterTermsOf({ online, release, quota }: Draft['counter']) {
+  const terms = { online, release_min: Number(release), quota_percent: Number(quota) };
+  return JSON.stringify(terms) === JSON.stringify(USUAL_COUNTER_TERMS) ? null : terms;
+}
+
 /** Throws a `Problem` for the first fee that cannot be read. */
 export const tiersOf = (tiers: TierDraft[], currency: string): RefundTier[] =>
   tiers.map(({ count, unit, percent, fee }, at) => ({
@@ -184,6 +193,7 @@ export function cardOf(draft: Draft, currency: string): NewPriceCard {
       ticket_taxes: ticketRate.taxes,
       refund_tiers: JSON.stringify(tiers) === JSON.stringify(DEFAULT_TIERS) ? null : tiers,
       cash_rounding: draft.cashStep.trim() ? cashStepOf(draft.cashStep, currency) : null,
+      pay_at_counter: counterTermsOf(draft.counter),
       categories: categories.map(({ code, label, proof, most, channels }) => ({
         code,
         label,
@@ -214,7 +224,7 @@ export function cardOf(draft: Draft, currency: string): NewPriceCard {
 }
 
 /** Fields that the API keeps if a request omits them. */
-const OPTIONAL = /^(taxes|ticket_taxes|refund_tiers|cash_rounding|tax_changes|attributes)$/;
+const OPTIONAL = /^(taxes|ticket_taxes|refund_tiers|cash_rounding|pay_at_counter|tax_changes|attributes)$/;
 
 /**
  * Omits the empty optional fields, unless the saved card has some that must be removed. During an upgrade, the previous
@@ -223,7 +233,7 @@ const OPTIONAL = /^(taxes|ticket_taxes|refund_tiers|cash_rounding|tax_changes|at
 export function withoutUnused(card: NewPriceCard, { rules, terms, tax_changes }: PriceCard): NewPriceCard {
   const { categories = [], fees = [], items = [] } = terms;
   const isUsed =
-    [tax_changes, terms.ticket_taxes, terms.refund_tiers, terms.cash_rounding].some(Boolean)
+    [tax_changes, terms.ticket_taxes, terms.refund_tiers, terms.cash_rounding, terms.pay_at_counter].some(Boolean)
     || rules.some(({ attributes }) => attributes)
     || categories.some(({ channels }) => channels)
     || [...fees, ...items].some(({ taxes }) => taxes);

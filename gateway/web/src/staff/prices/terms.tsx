@@ -1,5 +1,6 @@
 import type { SalesChannel } from '../../api/types.ts';
 import { prices as text } from '../../text/prices.ts';
+import { Counter } from './counter.tsx';
 import { type Draft, type FeeDraft, type ItemDraft } from './draft.ts';
 import { Check, Choices, Input, List, Select } from './inputs.tsx';
 import { RateFields } from './rate-fields.tsx';
@@ -135,6 +136,7 @@ export function Terms({ draft, currency, change }: Props) {
         </div>
       </section>
       <TaxChanges draft={draft} change={change} />
+      <Counter draft={draft} change={change} />
       <section class="card-part">
         <header>
           <h2>{text.cash}</h2>

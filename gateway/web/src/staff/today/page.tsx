@@ -3,13 +3,16 @@ import { useState } from 'preact/hooks';
 import { read } from '../../api/client.ts';
 import { now } from '../../api/clock.ts';
 import type { Cinema, Film, Show } from '../../api/types.ts';
+import { delay } from '../../text/delay.ts';
+import { foyer } from '../../text/foyer.ts';
 import { staff as text } from '../../text/staff.ts';
 import { useLoad, useNow } from '../../ui/hooks.ts';
 import { Poster } from '../../ui/poster/index.tsx';
 import { ProblemPage } from '../../ui/problem.tsx';
-import { saleEndsAt } from '../../ui/sale.ts';
+import { beginsAt, saleEndsAt } from '../../ui/sale.ts';
 import { businessDay, dayName } from '../../ui/business-day.ts';
 import { clockTime } from '../../ui/time.ts';
+import { canBeDelayed, DelayDialog } from '../delay/dialog.tsx';
 import { DayChooser } from '../frame/day-chooser.tsx';
 import { localTime } from '../frame/days.ts';
 import { showsOn } from '../frame/lists.ts';
@@ -26,8 +29,9 @@ function Today({ cinema }: { cinema: Cinema }) {
   // A page that stays open goes on with the next day.
   const today = businessDay(cinema.time_zone, useNow());
   const [chosen, choose] = useState<string>();
+  const [delayed, setDelayed] = useState<Show>();
   const day = chosen ?? today;
-  const { data: shows, problem, reload } = useLoad(() => showsOn(cinema, day), [day]);
+  const { data: shows, problem, reload, update } = useLoad(() => showsOn(cinema, day), [day]);
   const { data: films } = useLoad(() => read('/v1/movies', { query: { showing_in: cinema.id, limit: 200 } }));
   useEvery(REFRESH_MS, reload);
   const { name, date } = dayName(day, today);
@@ -46,9 +50,26 @@ function Today({ cinema }: { cinema: Cinema }) {
           <Summary shows={shows.filter(show => show.status === 'scheduled')} />
           <ul class="slots">
             {shows.map(show => (
-              <Slot key={show.id} show={show} film={films?.items.find(({ id }) => id === show.movie_id)} />
+              <Slot
+                key={show.id}
+                show={show}
+                film={films?.items.find(({ id }) => id === show.movie_id)}
+                onDelay={() => setDelayed(show)}
+              />
             ))}
           </ul>
+          <p class="actions">
+            <a href={`/foyer/${cinema.id}`} target="_blank" rel="noreferrer">
+              {foyer.open}
+            </a>
+          </p>
+          {delayed && (
+            <DelayDialog
+              show={delayed}
+              onChanged={changed => update(all => all.map(show => (show.id === changed.id ? changed : show)))}
+              onClose={() => setDelayed(undefined)}
+            />
+          )}
         </>
       ) : problem ? (
         <ProblemPage problem={problem} retry={reload} />
@@ -69,10 +90,10 @@ function Summary({ shows }: { shows: Show[] }) {
   );
 }
 
-function Slot({ show, film }: { show: Show; film: Film | undefined }) {
+function Slot({ show, film, onDelay }: { show: Show; film: Film | undefined; onDelay: () => void }) {
   const { id, title, movie_id, hall_name, time_zone } = show;
   const isOver = Date.parse(show.ends_at) < now();
-  const hasBegun = Date.parse(show.starts_at) <= now();
+  const hasBegun = beginsAt(show) <= now();
   const isCanceled = show.status === 'canceled';
   return (
     <li class={isOver || isCanceled ? 'slot past' : 'slot'}>
@@ -87,12 +108,21 @@ function Slot({ show, film }: { show: Show; film: Film | undefined }) {
           {hall_name}
           {show.visibility === 'private' && ` · ${text.private}`}
           {isCanceled ? ` · ${text.canceled}` : hasBegun && !isOver && ` · ${text.running}`}
+          {!isCanceled && !!show.delay_min && <strong> · {delay.late(show.delay_min)}</strong>}
+          {canBeDelayed(show, now()) && (
+            <>
+              {' · '}
+              <button type="button" class="link" aria-label={delay.title(title)} onClick={onDelay}>
+                {delay.open}
+              </button>
+            </>
+          )}
         </p>
       </div>
       <Occupancy seats={show.availability} />
       <p class="actions">
         {!isCanceled && now() < saleEndsAt(show, 'counter') && (
-          <a class="button primary" href={`/staff/counter/${id}`} aria-label={text.sellFor(title)}>
+          <a class="button primary" href={`/staff/till?show=${id}`} aria-label={text.sellFor(title)}>
             {text.sell}
           </a>
         )}

@@ -140,6 +140,7 @@ export const planner: typeof en = {
   none: 'Keine',
   attributes: 'Merkmale',
   note: 'Hinweis für Kunden',
+  makePublic: 'Entwürfe freigeben',
   visibility: 'Sichtbarkeit',
   visibilities: {
     public: 'Öffentlich',
@@ -159,6 +160,8 @@ export const planner: typeof en = {
   saleEndsHint: 'Negativ: davor. Leer: zum Beginn, an der Kasse am Ende des Films.',
   channels: { online: 'Online', counter: 'An der Kasse', partner: 'Über Partner' },
   limit: 'Höchstens so viele Plätze für jeden Kunden',
+  counterQuota: 'Kontingent für unbezahlte Reservierungen',
+  counterQuotaHint: 'In Plätzen. Leer: wie in der Preisliste.',
   limitHint: 'Leer: unbegrenzt.',
   limitOfCinema: seats => `Leer: ${seats}, wie in den Einstellungen des Kinos.`,
   gaps: 'Kunden dürfen keinen einzelnen Platz zwischen belegten frei lassen',
@@ -176,6 +179,9 @@ export const planner: typeof en = {
     (sold
       ? `${tickets(sold)} Beim Veröffentlichen bekommen alle ihr Geld zurück und eine Nachricht.`
       : 'Es sind keine Tickets verkauft.') + ' Eine veröffentlichte Absage lässt sich nicht rückgängig machen.',
+  cancelNow: 'Jetzt absagen und erstatten',
+  cancelNowMeans:
+    'Die Vorstellung hat begonnen. Alle bekommen sofort ihr Geld zurück und eine Nachricht. Das ist endgültig.',
   reason: 'Grund, für die Kunden',
   usualReason: 'Programmänderung',
   keepShow: 'Vorstellung behalten',

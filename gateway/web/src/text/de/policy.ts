@@ -50,6 +50,7 @@ export const policy: typeof en = {
     'reservation:cancel': 'Buchungen ändern und stornieren',
     'reservation:correct': 'Plätze und Adressen korrigieren',
     'show:write': 'Vorstellungen planen',
+    'show:delay': 'Verspätungen eintragen',
     'show:block': 'Plätze sperren',
     'show:cancel': 'Vorstellungen absagen',
     'show:move': 'Vorstellungen zwischen Regionen verschieben',

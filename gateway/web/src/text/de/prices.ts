@@ -96,6 +96,13 @@ export const prices: typeof en = {
   cash: 'Bargeld',
   cashMeans: 'Barzahlungen werden auf die kleinste Münze gerundet, etwa 0,05. Ohne Angabe wird nicht gerundet.',
   between: (least, most) => `Geben Sie einen Betrag von ${least} bis ${most} ein.`,
+  payAtCounter: {
+    title: 'Zahlung an der Kasse',
+    means: 'Das Personal kann Plätze für Anrufer reservieren. Unbezahlte Plätze gehen wieder in den Verkauf.',
+    release: 'Freigabe, in Minuten vor Beginn',
+    quota: 'Kontingent, in % des Saals',
+    online: 'Kunden mit bestätigter E-Mail-Adresse können auch im Shop reservieren',
+  },
   cashStep: 'Kleinste Münze',
   company: 'Firma',
   address: 'Anschrift',

@@ -19,5 +19,6 @@ export const showFacts: typeof en = {
   age: from => `Ab ${from} Jahren`,
   accompanied: from => (from ? `, in Begleitung ab ${from}` : ', Jüngere in Begleitung'),
   advertising: minutes => `Der Film beginnt nach ${minutes} Min.`,
+  delay: minutes => `Beginnt ${minutes} Min. später`,
   interval: minutes => `Pause von ${minutes} Min.`,
 };

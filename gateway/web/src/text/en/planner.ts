@@ -134,6 +134,7 @@ export const planner = {
   none: 'None',
   attributes: 'Attributes',
   note: 'Note for customers',
+  makePublic: 'Make drafts public',
   visibility: 'Visibility',
   visibilities: {
     public: 'Public',
@@ -153,6 +154,8 @@ export const planner = {
   saleEndsHint: 'Negative: before it. Empty: at the start, and at the counter when the film ends.',
   channels: { online: 'Online', counter: 'At the counter', partner: 'Through partners' },
   limit: 'Seats for each customer at most',
+  counterQuota: 'Quota of unpaid reservations',
+  counterQuotaHint: 'In seats. Empty: as the price card says.',
   limitHint: 'Empty: no limit.',
   limitOfCinema: (seats: number) => `Empty: ${seats}, as the cinema’s settings say.`,
   gaps: 'Customers may not leave a single seat between taken ones',
@@ -168,6 +171,8 @@ export const planner = {
   cancelMeans: (sold: number) =>
     (sold ? `${tickets(sold)} When you publish, everybody gets a full refund and a message.` : 'No tickets are sold.')
     + ' A published cancellation cannot be undone.',
+  cancelNow: 'Cancel and refund now',
+  cancelNowMeans: 'The show has begun. Everybody gets a full refund and a message at once. This cannot be undone.',
   reason: 'Reason, for the customers',
   usualReason: 'Change of programme',
   keepShow: 'Keep this show',

@@ -50,6 +50,7 @@ export const policy = {
     'reservation:cancel': 'Change and cancel bookings',
     'reservation:correct': 'Correct seats and addresses',
     'show:write': 'Plan shows',
+    'show:delay': 'Delay shows',
     'show:block': 'Take seats off sale',
     'show:cancel': 'Cancel shows',
     'show:move': 'Move shows between regions',

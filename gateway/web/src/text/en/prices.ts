@@ -94,6 +94,13 @@ export const prices = {
   cash: 'Cash',
   cashMeans: 'Cash payments are rounded to the smallest coin, such as 0.05. Leave it empty for exact amounts.',
   between: (least: string, most: string) => `Enter an amount from ${least} to ${most}.`,
+  payAtCounter: {
+    title: 'Paying at the counter',
+    means: 'Staff can reserve seats for callers. Seats that nobody pays for return to sale.',
+    release: 'Release, in minutes ahead of the show',
+    quota: 'Quota, in % of the hall',
+    online: 'Customers with a confirmed email can reserve in the shop too',
+  },
   cashStep: 'Smallest coin',
   company: 'Company',
   address: 'Address',

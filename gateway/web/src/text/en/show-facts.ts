@@ -17,5 +17,6 @@ export const showFacts = {
   age: (from: number) => `From age ${from}`,
   accompanied: (from: number) => (from ? `, with an adult from ${from}` : ', younger with an adult'),
   advertising: (minutes: number) => `The film begins after ${minutes} min`,
+  delay: (minutes: number) => `Begins ${minutes} min late`,
   interval: (minutes: number) => `Interval of ${minutes} min`,
 };

@@ -3,6 +3,7 @@
 
 mod cancel;
 mod cash;
+mod counter;
 mod lines;
 mod orders;
 mod programme;
@@ -40,6 +41,8 @@ pub struct Booking {
     pub lost: Vec<Line>,
     pub status: ReservationStatus,
     pub expires_at: Timestamp,
+    /// For payment at the counter.
+    is_kept: bool,
     since: Timestamp,
     pub waived: Vec<Rule>,
     pub tickets: Vec<Pass>,
@@ -133,6 +136,7 @@ pub struct Slow {
     /// The show was canceled at version 3, so ended orders get their fees back.
     returns_kept: bool,
     pub starts_at: Timestamp,
+    delay: u16,
     pub on_sale_at: Option<Timestamp>,
 }
 
@@ -171,6 +175,7 @@ impl Slow {
             canceled: false,
             returns_kept: false,
             starts_at: facts.starts_at,
+            delay: 0,
             on_sale_at: facts.on_sale_at,
             facts: facts.clone(),
         }
@@ -448,8 +453,14 @@ impl Slow {
             }
             Command::Book(_) => unreachable!("`gift_codes.rs` has its model"),
             Command::Store(_) => unreachable!("no show gets it"),
+            Command::ScanGroup(_) => unreachable!("no story has groups"),
+            Command::Basket(_) => unreachable!("no story has baskets"),
             Command::ImportCards(_) | Command::ImportTickets { .. } => unreachable!("no story has imports"),
             Command::Voucher(command) => self.against_voucher(*command, now, &mut reasons),
+            Command::KeepForCounter { reservation, .. } => {
+                self.against_keeping(*reservation, is_staff(request, self), now, &mut reasons)
+            }
+            Command::Delay { minutes } => self.against_delaying(*minutes, now, &mut reasons),
             Command::ExpireDue => reasons.already = self.overdue(now).is_empty(),
             Command::Block { seats, .. } => {
                 if self.canceled {
@@ -479,7 +490,7 @@ impl Slow {
                 if self.canceled {
                     reasons.refusals.push(Refusal::WrongState("the show is canceled"));
                 }
-                if now >= self.starts_at {
+                if now >= self.begins_at() {
                     reasons.refusals.push(Refusal::WrongState("the show has begun"));
                 }
                 let terms = self.terms_after(change);
@@ -669,7 +680,7 @@ impl Slow {
             let same = customer.is_some() && b.customer == customer;
             let settled = self.payments_of(*id).into_iter().filter_map(|(_, p)| p.settled_at).max();
             let until = settled.map_or(b.expires_at, |at| at.max(b.expires_at));
-            if same && b.tickets.is_empty() && now < until + self.hold() {
+            if same && !b.is_kept && b.tickets.is_empty() && now < until + self.hold() {
                 since = Some(since.map_or(b.since, |at: Timestamp| at.min(b.since)));
             }
         }
@@ -782,6 +793,9 @@ impl Slow {
         self.against_turns(&names, booking.origin, now, reasons);
         if lines.len() > booking.seats.len() {
             let more = lines.len() - booking.seats.len();
+            if booking.is_kept {
+                self.against_the_quota(booking, more, by_staff, reasons);
+            }
             self.against_the_count(booking.customer, booking.origin, more, reasons);
             self.against_holding(booking.customer, booking.origin, more, now, reasons);
         }
@@ -1069,6 +1083,7 @@ impl Slow {
                     lost: Vec::new(),
                     status: ReservationStatus::Reserved,
                     expires_at: now + self.hold(),
+                    is_kept: false,
                     since,
                     waived,
                     tickets: Vec::new(),
@@ -1164,8 +1179,12 @@ impl Slow {
             Command::HandOutItems { reservation } => self.booking(*reservation).extras.is_handed_out = true,
             Command::Book(_) => unreachable!("`gift_codes.rs` has its model"),
             Command::Store(_) => unreachable!("no show gets it"),
+            Command::ScanGroup(_) => unreachable!("no story has groups"),
+            Command::Basket(_) => unreachable!("no story has baskets"),
             Command::ImportCards(_) | Command::ImportTickets { .. } => unreachable!("no story has imports"),
             Command::Voucher(command) => self.uses_voucher(*command, now),
+            Command::KeepForCounter { reservation, .. } => self.keeps(*reservation),
+            Command::Delay { minutes } => self.begins(self.starts_at, *minutes, now),
             Command::ExpireDue => {
                 for id in self.overdue(now) {
                     self.refunds_to(id, self.balance(id), events)?;
@@ -1191,10 +1210,10 @@ impl Slow {
                 }
             }
             Command::ChangeShow(change) => {
-                if change.starts_at.is_some_and(|at| at != self.starts_at) {
+                if let Some(at) = change.starts_at.filter(|at| *at != self.starts_at) {
                     self.changes_the_time();
+                    self.begins(at, 0, now);
                 }
-                self.starts_at = change.starts_at.unwrap_or(self.starts_at);
                 self.on_sale_at = change.on_sale_at.unwrap_or(self.on_sale_at);
                 self.facts = self.programme_after(change);
                 self.facts.terms = self.terms_after(change);
@@ -1406,6 +1425,9 @@ fn is_staff(request: &CommandRequest, model: &Slow) -> bool {
     match &request.command {
         Command::Reserve(reserve) => reserve.by_staff && !is_own(request, reserve.customer),
         Command::ChangeSeats(change) => change.by_staff && !is_own(request, customer(&change.reservation)),
+        Command::KeepForCounter { reservation, by_staff } => {
+            *by_staff && !is_own(request, customer(reservation))
+        }
         Command::Cancel(cancel) => cancel.by_staff && !is_own(request, customer(&cancel.reservation)),
         _ => false,
     }

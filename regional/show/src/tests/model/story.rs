@@ -180,6 +180,14 @@ pub enum Step {
         which: u16,
         contact: Option<u8>,
     },
+    /// Keeps the newest reservation for the counter.
+    Keep {
+        staff: bool,
+    },
+    CounterTerms(PayAtCounter),
+    Delay {
+        minutes: u16,
+    },
     CancelShow,
     CancelRest,
     Pass {
@@ -221,6 +229,22 @@ pub fn stories_of_money(steps: usize) -> impl Strategy<Value = (Facts, Vec<Step>
         unlimited_facts(),
         prop::collection::vec(parts_about_money(), 1..steps * 2 / 3).prop_map(|parts| parts.concat()),
     )
+}
+
+/// Stories of the last hours before a show that may begin late, in which many seats wait for the counter.
+pub fn stories_of_the_counter(steps: usize) -> impl Strategy<Value = (Facts, Vec<Step>)> {
+    let step = prop_oneof![
+        30 => step(),
+        6 => (0..9_u8, 1..4_u8).prop_map(|(buyer, count)| Step::Best { buyer, count, kind: buyer % 2, staff: false }),
+        10 => any::<bool>().prop_map(|staff| Step::Keep { staff }),
+        2 => (any::<bool>(), 0..90_u16, 0..=100_u8).prop_map(|(online, release_min, quota_percent)| {
+            Step::CounterTerms(PayAtCounter { online, release_min, quota_percent })
+        }),
+        4 => (0..=6_u16).prop_map(|halves| Step::Delay { minutes: halves * 30 }),
+        2 => (-20..400_i16).prop_map(|minutes| Step::Approach { minutes }),
+        1 => (1..30_u8).prop_map(|hours| Step::Move { hours, on_sale: 0 }),
+    ];
+    (unlimited_facts(), prop::collection::vec(step, 1..steps))
 }
 
 /// Shows whose rules refuse few purchases.
@@ -601,6 +625,17 @@ impl Step {
                 stage.now += SignedDuration::from_secs((*secs).into());
                 Command::ExpireDue
             }
+            Self::Keep { staff } => {
+                Command::KeepForCounter { reservation: reservation(LATEST, stage), by_staff: *staff }
+            }
+            Self::CounterTerms(counter) => {
+                let terms = Terms {
+                    pay_at_counter: Some(*counter),
+                    ..stage.show.terms().cloned().unwrap_or_default()
+                };
+                Command::ChangeShow(ChangeShow { terms: Some(terms.stored()), ..ChangeShow::default() })
+            }
+            Self::Delay { minutes } => Command::Delay { minutes: *minutes },
             Self::Approach { minutes } => {
                 stage.now = now.max(stage.show.starts_at - SignedDuration::from_mins((*minutes).into()));
                 Command::ExpireDue

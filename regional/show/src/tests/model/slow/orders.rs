@@ -204,7 +204,11 @@ impl Slow {
         reasons: &mut Reasons,
     ) {
         let Some(booking) = self.against_touching(id, now, reasons) else { return };
-        self.against_the_time(booking.extras.channel, now, reasons);
+        self.against_the_time(
+            if booking.is_kept { SalesChannel::Counter } else { booking.extras.channel },
+            now,
+            reasons,
+        );
         let unknown = items.iter().filter(|item| booking.extras.terms.item(&item.code).is_none());
         reasons.refusals.extend(unknown.map(|item| Refusal::UnknownItem(item.code.clone())));
         reasons.already = booking.extras.items == items;

@@ -21,7 +21,7 @@ impl Slow {
             SalesChannel::Partner => details.sale_ends_min.partner.map_or(0, i32::from),
             SalesChannel::Counter => details.sale_ends_min.counter.map_or(length, i32::from),
         };
-        if now >= self.starts_at + SignedDuration::from_mins(end.min(length).into()) {
+        if now >= self.begins_at() + SignedDuration::from_mins(end.min(length).into()) {
             refuse(if end == 0 { "the show has begun" } else { "the sale has ended" });
         }
     }

@@ -24,6 +24,7 @@ impl Slow {
         let is_new = terms.own_ticket_tax
             || terms.refund_tiers.is_some()
             || terms.cash_rounding.is_some()
+            || terms.pay_at_counter.is_some()
             || !terms.ticket_taxes.is_empty()
             || terms.fees.iter().any(|fee| !fee.taxes.is_empty())
             || terms.items.iter().any(|item| !item.taxes.is_empty())

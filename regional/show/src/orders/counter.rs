@@ -1,0 +1,128 @@
+//! Reservations that are paid at the counter: ordinary holds whose deadline is shortly before the show.
+//!
+//! Invariant: no command takes their seats beyond the show's quota, so people who never come cannot keep a hall empty.
+
+use jiff::{SignedDuration, Timestamp};
+use serde::{Deserialize, Serialize};
+use types::{ReservationId, UserId};
+
+use super::decide::{acts_as_staff, unpaid};
+use super::state::{Reservation, ReservationStatus};
+use crate::life_cycle::on_sale;
+use crate::{Event, Refusal, SalesChannel, Show, WithId};
+
+/// A larger group asks the cinema, so that one customer cannot take the whole quota.
+const SEATS_OF_CUSTOMER: u32 = 10;
+
+/// The conditions for reserving now and paying at the counter.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PayAtCounter {
+    /// Whether customers with a confirmed email address can choose it. Staff always can.
+    pub online: bool,
+    /// Unpaid seats return to sale this many minutes before the start.
+    #[schema(maximum = 1440, example = 30)]
+    pub release_min: u16,
+    /// The share of a show's seats that can wait for such a payment, unless the show has a `counter_quota`.
+    #[schema(maximum = 100, example = 50)]
+    pub quota_percent: u8,
+}
+
+impl Default for PayAtCounter {
+    fn default() -> Self {
+        Self { online: false, release_min: 30, quota_percent: 50 }
+    }
+}
+
+impl Reservation {
+    pub fn waits_for_counter(&self) -> bool {
+        self.pays_at_counter && self.status == ReservationStatus::Reserved
+    }
+}
+
+impl Show {
+    fn counter_terms(&self) -> PayAtCounter {
+        self.terms().and_then(|terms| terms.pay_at_counter).unwrap_or_default()
+    }
+
+    pub(crate) fn kept_for_counter(
+        &mut self,
+        id: ReservationId,
+        expires_at: Timestamp,
+    ) -> Result<(), String> {
+        let slot = self.slot(id)?;
+        self.reservations[slot].pays_at_counter = true;
+        self.extended(id, expires_at)
+    }
+}
+
+/// Whether the cinema lets this reservation's owner choose the counter. The guests of partners have no confirmed address.
+pub fn offers_counter_online(show: &Show, reservation: &Reservation) -> Result<(), Refusal> {
+    if show.counter_terms().online && reservation.customer.is_some() {
+        return Ok(());
+    }
+    Err(Refusal::CounterNotOffered("only the cinema's staff can keep these seats for the counter"))
+}
+
+pub(crate) fn keep_for_counter(
+    show: &Show,
+    id: ReservationId,
+    by_staff: bool,
+    by: Option<UserId>,
+    now: Timestamp,
+) -> Result<Vec<Event>, Refusal> {
+    let reservation = unpaid(show, id, now)?;
+    if reservation.pays_at_counter {
+        return Ok(Vec::new());
+    }
+    if show.trade_in(&reservation).is_some() {
+        return Err(Refusal::CounterNotOffered("the difference of an exchange is due at once"));
+    }
+    let serves = acts_as_staff(by_staff, by, reservation.buyer());
+    if !serves {
+        offers_counter_online(show, &reservation)?;
+    }
+    on_sale(show, SalesChannel::Counter, now)?;
+    let release = show.begins_at() - SignedDuration::from_mins(show.counter_terms().release_min.into());
+    let release = release.min(show.sale_ends_at(SalesChannel::Counter));
+    if now >= release {
+        return Err(Refusal::CounterNotOffered("the show begins too soon"));
+    }
+    within_quota(show, &reservation, reservation.seats.len(), serves)?;
+    Ok(vec![Event::KeptForCounter {
+        reservation: id,
+        expires_at: release.max(reservation.expires_at.time()),
+    }])
+}
+
+/// Whether `more` seats of the reservation can wait for the counter.
+pub(super) fn within_quota(
+    show: &Show,
+    reservation: &Reservation,
+    more: usize,
+    serves: bool,
+) -> Result<(), Refusal> {
+    if !serves && waiting_seats(show.of_customer(reservation.buyer())) + more > SEATS_OF_CUSTOMER as usize {
+        return Err(Refusal::SeatLimit { limit: SEATS_OF_CUSTOMER });
+    }
+    let share = show.plan.seats() * u32::from(show.counter_terms().quota_percent) / 100;
+    let quota = show.plan.facts.details.counter_quota.map_or(share, u32::from);
+    let left = (quota as usize).saturating_sub(waiting_seats(show.reservations.values()));
+    if more > left { Err(Refusal::CounterQuotaReached { left }) } else { Ok(()) }
+}
+
+fn waiting_seats<'a>(reservations: impl Iterator<Item = WithId<'a, Reservation>>) -> usize {
+    reservations.filter(|order| order.waits_for_counter()).map(|order| order.seats.len()).sum()
+}
+
+/// Moves the deadlines together with the show. If it begins much earlier, customers keep the time of a hold to react.
+pub(crate) fn follow_start(show: &Show, begins_at: Timestamp, now: Timestamp) -> impl Iterator<Item = Event> {
+    let shift = begins_at.duration_since(show.begins_at());
+    show.reservations.values().filter(|order| order.waits_for_counter()).map(move |order| {
+        let was = order.expires_at.time();
+        Event::Extended {
+            reservation: order.id,
+            expires_at: (was + shift).max(was.min(now + show.plan.hold())),
+        }
+    })
+}

@@ -1,0 +1,78 @@
+//! The API for reservations that are paid at the counter.
+
+use axum::extract::State;
+use axum::response::Response;
+use common::authz::Authorized;
+use common::http::Path;
+use common::problem::ProblemDetails;
+use common::{Problem, ProblemCode, ReservationId, UserId};
+use http::StatusCode;
+use show::Command;
+
+use super::customers;
+use super::http::respond_with_state;
+use super::view::ReservationView;
+use crate::app::App;
+use crate::commands::{CallerContext, CommandOutcome, ErrorResponse, RequestOrigin, send_command};
+use crate::sales::access::load_authorized;
+
+pub(super) const CODES: &[ProblemCode] = &[ProblemCode::new(
+    "email-not-confirmed",
+    &[403],
+    "Only customers with a confirmed email address can keep seats without paying.",
+    "Request a mail with `POST /v1/auth/email/resend` and open its link, or pay now.",
+)];
+
+/// Keep a reservation for payment at the counter
+///
+/// Holds the seats until shortly before the show, and sends a mail with the reference. Every means of payment stays possible.
+/// Staff can do this for any customer. Customers need `terms.pay_at_counter.online` and a confirmed email address, and can keep
+/// ten seats of a show. A repetition changes nothing.
+#[utoipa::path(
+    post, path = "/v1/reservations/{id}/pay-at-counter", tag = "reservations", operation_id = "keep_for_counter",
+    params(("id" = ReservationId, Path)),
+    responses(
+        (status = 200, description = "The reservation with its new `expires_at`", body = ReservationView),
+        (status = 403, description = "`email-not-confirmed`, `forbidden`",
+         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`counter-not-offered`, `counter-quota-reached`, `seat-limit`, `not-on-sale`, \
+            `reservation-expired`, `payment-under-way`, `wrong-state`, `upgrade-not-finished`",
+         body = ProblemDetails, content_type = "application/problem+json"),
+    )
+)]
+pub(super) async fn keep(
+    State(app): State<App>,
+    authorized: Authorized,
+    origin: RequestOrigin,
+    Path(id): Path<ReservationId>,
+) -> Result<Response, ErrorResponse> {
+    let (handle, reservation) = load_authorized(&app, &authorized, id).await?;
+    let by_staff = authorized.may_here("reservation", "cancel") && !authorized.is(reservation.buyer());
+    if !by_staff && !reservation.pays_at_counter {
+        if let Err(refusal) = handle.read(|show| show::offers_counter_online(show, &reservation)) {
+            return Err(handle.if_current(Problem::from(refusal)).await.into());
+        }
+        require_confirmed_address(&app, authorized.actor()?.user()).await?;
+    }
+    let command = Command::KeepForCounter { reservation: id, by_staff };
+    let request = CallerContext::new(&authorized, origin, by_staff).request(command, None, "", &id)?;
+    let CommandOutcome { handle, .. } = send_command(&app, id.show(), request).await?;
+    Ok(respond_with_state(&app, &authorized, &handle, id).await?)
+}
+
+/// Asks `global`, because customers often confirm their address after their token was issued.
+async fn require_confirmed_address(app: &App, user: UserId) -> Result<(), Problem> {
+    match customers::has_confirmed_address(app, user).await {
+        Some(true) => Ok(()),
+        Some(false) => Err(Problem::new(
+            StatusCode::FORBIDDEN,
+            "email-not-confirmed",
+            "confirm your email address first",
+        )),
+        None => Err(Problem::unavailable(
+            "global-unavailable",
+            "your email address cannot be checked at the moment",
+            2,
+        )),
+    }
+}
