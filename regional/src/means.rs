@@ -8,7 +8,7 @@ use crate::{exchanges, gift_codes, payments, shifts};
 pub fn of(method: Method) -> &'static dyn Means {
     match method {
         Method::Card | Method::Online => &payments::Card,
-        Method::Cash => &shifts::Cash,
+        Method::Cash | Method::Terminal => &shifts::Cash,
         Method::GiftCard => &gift_codes::GiftCard,
         Method::Exchange => &exchanges::OldTickets,
     }

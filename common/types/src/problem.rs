@@ -205,6 +205,7 @@ impl utoipa::PartialSchema for ProblemDetails {
                     "description": "The regions that did not answer",
                     "items": {"type": "string"},
                 },
+                "item": {"type": "string", "description": "The code of the food or drink"},
                 "limit": {"type": "integer", "description": "The limit that was reached", "minimum": 0},
                 "owner": {"type": "string", "description": "The region that owns the show"},
                 "payment_id": {"type": "string", "description": "The payment that the error is about"},
@@ -221,7 +222,7 @@ impl utoipa::PartialSchema for ProblemDetails {
                     "description": "The seats that the error is about",
                     "items": {"type": "string"},
                 },
-                "show_id": {"type": "string", "description": "The show that the ticket is for"},
+                "show_id": {"type": "string", "description": "The show of the ticket, or of the part of a basket"},
                 "shows": {
                     "type": "array",
                     "description": "Some of the shows that could lose changes",

@@ -20,6 +20,7 @@ const TAGS: [(&str, &str); 15] = [
     ("reservations", "Seats that are held or bought together"),
     ("payments", "Payments and refunds"),
     ("tickets", "Tickets and their check-in"),
+    ("baskets", "The sales of a till: tickets, food and gift cards with one payment"),
     ("shifts", "Cash at the counter"),
     ("devices", "Enrolled tills and scanners, and the PINs of cashiers"),
     ("reports", "What a cinema has sold"),

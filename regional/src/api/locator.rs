@@ -40,7 +40,7 @@ impl Locator for Cinemas {
 /// A show's leader has its cinema in memory, and the handler needs that leader anyway.
 async fn of_journal(app: &App, journal: ShowId) -> Result<Option<CinemaId>, Problem> {
     match journal.kind() {
-        JournalKind::Show => match app.engine.leaders.get(journal).await {
+        JournalKind::Show | JournalKind::Day(_) => match app.engine.leaders.get(journal).await {
             Ok(handle) => Ok(Some(handle.read(|show| show.plan.facts.cinema))),
             Err(LeaderError::NoShow) => Ok(None),
             Err(error) => Err(error.into()),

@@ -153,6 +153,7 @@ async fn issue(
     let issued = forward::call(app, book, &call).await?.codes.pop().ok_or(Refusal::KeyReused)?;
     let mut view = GiftCodeView::from(issued);
     view.code = Some(code.reveal());
+    view.qr_svg = Some(common::qr::svg(&code.reveal()).map_err(Problem::internal)?);
     let response = (StatusCode::CREATED, Json(view)).into_response();
     Ok(if issued.id == id { response } else { mark_replayed(response) })
 }

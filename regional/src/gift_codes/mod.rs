@@ -1,7 +1,7 @@
 //! Gift cards and vouchers. A cinema's book (`show::book`) owns their balances and uses. A card pays in all cinemas of
 //! its cinema's company, and a voucher is valid in its own cinema.
 //!
-//! Invariants: a show commits a payment or redemption before it calls the book, so any later leader can settle it. A code
+//! Invariants: a show or a basket commits a payment or redemption before it calls the book, so any later leader can settle it. A code
 //! leaves this module only as a digest, or in the response that issues it.
 
 mod calls;
@@ -10,7 +10,7 @@ mod company;
 mod guesses;
 mod http;
 pub mod imported;
-mod lookup;
+pub mod lookup;
 mod payments;
 mod problems;
 mod redemptions;
@@ -23,7 +23,8 @@ use common::authz::Permission;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use self::calls::BookCall;
+pub use self::calls::{BookCall, codes, open as open_book};
+pub use self::code::Code;
 use self::company::UnmarkedCards;
 use self::lookup::Misses;
 pub use self::payments::GiftCard;

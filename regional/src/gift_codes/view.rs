@@ -26,6 +26,9 @@ pub struct GiftCodeView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "7GQM-2XKD-9TBA-4WZE")]
     pub code: Option<String>,
+    /// `code` as a QR code.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub qr_svg: Option<String>,
 }
 
 #[derive(Serialize, ToSchema)]
@@ -77,6 +80,16 @@ impl From<GiftCode> for GiftCodeView {
             ),
         };
         let cinema_id = if let JournalKind::Book(cinema) = id.show().kind() { Some(cinema) } else { None };
-        Self { id, book_id: id.show(), cinema_id, gift_card, voucher, blocked, created_at, code: None }
+        Self {
+            id,
+            book_id: id.show(),
+            cinema_id,
+            gift_card,
+            voucher,
+            blocked,
+            created_at,
+            code: None,
+            qr_svg: None,
+        }
     }
 }

@@ -105,7 +105,8 @@ fn note(Line { actor, action, target, before, after, address, region, .. }: Line
     AuditNote { actor, action: action.into(), target, before, after, address, region }
 }
 
-async fn register(app: &App, journal: ShowId) -> Result<(), Problem> {
+/// Makes a journal known to the registry, unless it is.
+pub(crate) async fn register(app: &App, journal: ShowId) -> Result<(), Problem> {
     #[cfg(any(test, feature = "testing"))]
     WithoutRegistry::note(app, journal);
     if app.view.show(journal).is_none() {

@@ -39,7 +39,9 @@ impl Way {
         match method {
             Method::Card | Method::Online => Self::Card,
             Method::GiftCard => Self::GiftCard,
-            Method::Cash => cash,
+            // Only the old order's journal knows whether the customer must still come to the counter.
+            Method::Terminal if cash == Self::Cash => Self::Card,
+            Method::Cash | Method::Terminal => cash,
             Method::Exchange => Self::Original,
         }
     }
@@ -65,7 +67,9 @@ impl Refunds {
             let refunds = all.entry(show.reservation_of(&payment).id).or_default();
             match payment.method {
                 Method::Exchange => refunds.add_sources(show.destinations(refund)),
-                Method::Cash if is_owed(refund.id) => refunds.add(Way::CashOwed, None, refund.cash()),
+                Method::Cash | Method::Terminal if is_owed(refund.id) => {
+                    refunds.add(Way::CashOwed, None, refund.cash())
+                }
                 method => refunds.add(Way::of(method, Way::Cash), None, refund.cash()),
             }
         }

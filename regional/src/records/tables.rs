@@ -33,7 +33,7 @@ fn owner_of(app: &App, journal: ShowId) -> anyhow::Result<Owner> {
             let region = app.regions().into_iter().find(|region| journal.is_home(region));
             region.map(Owner::Region).with_context(|| format!("the region of {journal} is not known yet"))
         }
-        JournalKind::Show | JournalKind::Book(_) => bail!("{journal} has no records"),
+        JournalKind::Show | JournalKind::Day(_) | JournalKind::Book(_) => bail!("{journal} has no records"),
     }
 }
 

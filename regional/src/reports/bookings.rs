@@ -51,6 +51,7 @@ enum Figure {
     Tickets,
     Cash,
     Card,
+    Terminal,
     Online,
     Refunded,
     Total,

@@ -7,14 +7,14 @@ SELECT page.*, r.own, s.movie_id, s.view->>'title' AS title, s.view->>'hall_name
           FROM unnest($2::timestamptz[], $3::timestamptz[]) WITH ORDINALITY AS d (begins, ends, day),
                LATERAL (
                    SELECT show_id, reference, currency, sum(tickets)::bigint AS tickets, sum(cash)::bigint AS cash,
-                          sum(card)::bigint AS card, sum(paid)::bigint AS paid, sum(total)::bigint AS total
-                     FROM (SELECT show_id, reference, currency, tickets, cash, card, paid, total FROM taken
+                          sum(card)::bigint AS card, sum(terminal)::bigint AS terminal, sum(paid)::bigint AS paid, sum(total)::bigint AS total
+                     FROM (SELECT show_id, reference, currency, tickets, cash, card, terminal, paid, total FROM taken
                             WHERE cinema_id = $1 AND at >= d.begins AND at < d.ends AND part = 0
                               AND ($4::uuid[] IS NULL OR show_id = ANY ($4))
                            UNION ALL
                            -- A line names only its receipt, which spares every purchase the reference. The margins allow
                            -- for leaders whose clocks differ.
-                           SELECT sold.show_id, booking.reference, line.currency, line.tickets, 0, 0, 0, 0
+                           SELECT sold.show_id, booking.reference, line.currency, line.tickets, 0, 0, 0, 0, 0
                              FROM (SELECT DISTINCT show_id FROM taken
                                     WHERE cinema_id = $1 AND at >= d.begins AND at < d.ends AND part > 0
                                       AND ($4::uuid[] IS NULL OR show_id = ANY ($4))) sold,
@@ -29,7 +29,7 @@ SELECT page.*, r.own, s.movie_id, s.view->>'title' AS title, s.view->>'hall_name
                     GROUP BY show_id, reference, currency) b
          WHERE (d.day, b.show_id, b.reference) > (1, $6::uuid, $7::text)
            AND CASE $5::text WHEN 'tickets' THEN tickets WHEN 'cash' THEN cash WHEN 'card' THEN card
-                             WHEN 'online' THEN paid - cash - card WHEN 'refunded' THEN paid - total
+                             WHEN 'terminal' THEN terminal WHEN 'online' THEN paid - cash - card - terminal WHEN 'refunded' THEN paid - total
                              WHEN 'total' THEN total ELSE 1 END <> 0
          ORDER BY d.day, b.show_id, b.reference LIMIT $8) page
        CROSS JOIN LATERAL (SELECT movie_id, view FROM shows WHERE id = page.show_id LIMIT 1) s

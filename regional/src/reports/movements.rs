@@ -52,7 +52,7 @@ pub struct MoneyMovement {
     payment_id: Option<PaymentId>,
     /// The reference of the reservation, or the id of the gift card that was sold.
     reference: String,
-    /// The account that took or refunded cash.
+    /// The account that took or refunded cash, or used the terminal.
     pub cashier: Option<UserId>,
     /// Negative if the money left the cinema.
     pub amount: Money,

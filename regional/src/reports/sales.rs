@@ -57,6 +57,7 @@ pub(super) struct SalesTotal {
     cinema_name: String,
     #[schema(example = "2026-12-18")]
     business_date: String,
+    /// Also null for the food and drink of baskets.
     movie_id: Option<MovieId>,
     title: Option<String>,
     kind: Option<LineKind>,

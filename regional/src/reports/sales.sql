@@ -15,6 +15,6 @@ SELECT d.day, g.*
                      FROM movements
                     WHERE cinema_id = $1 AND at >= d.begins AND at < d.ends AND part > 0
                     GROUP BY 1, 2, 3, 4, 5, 6, 7) m
-                  LEFT JOIN LATERAL (SELECT movie_id, view->>'title' AS title FROM shows WHERE id = m.show_id LIMIT 1) s ON true
+                  LEFT JOIN LATERAL (SELECT movie_id, view->>'title' AS title FROM shows WHERE id = m.show_id AND NOT is_business_day(hall_id) LIMIT 1) s ON true
             GROUP BY 1, 2, 3, 4, 5, 6, 7) g
  ORDER BY d.day, g.currency, g.title, g.movie_id, g.kind, g.code, g.tax_ppm, g.tax_name, g.channel

@@ -5,6 +5,7 @@ WITH taken AS NOT MATERIALIZED (
            CASE WHEN kind = 'ticket' THEN quantity ELSE 0 END AS tickets,
            CASE WHEN kind = 'payment' AND method = 'cash' THEN amount ELSE 0 END AS cash,
            CASE WHEN kind = 'payment' AND method = 'card' AND channel = 'counter' THEN amount ELSE 0 END AS card,
+           CASE WHEN kind = 'payment' AND method = 'terminal' THEN amount ELSE 0 END AS terminal,
            CASE WHEN kind = 'payment' AND paid_with <> 'gift_card' THEN amount ELSE 0 END AS paid,
            CASE WHEN paid_with <> 'gift_card' THEN amount ELSE 0 END AS total
       FROM movements WHERE channel IS NOT NULL AND (part = 0 OR kind = 'ticket'))

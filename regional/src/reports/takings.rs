@@ -29,6 +29,8 @@ struct Takings {
 pub(super) struct ShowTakings {
     #[schema(example = "2026-12-18")]
     pub business_date: String,
+    /// The row has the food and drink of baskets. Its ids then belong to no show and no film.
+    without_tickets: bool,
     pub show_id: ShowId,
     movie_id: MovieId,
     title: String,
@@ -38,13 +40,15 @@ pub(super) struct ShowTakings {
     /// The tickets that were sold on this day, less those that were taken back on it.
     tickets: i64,
     cash: Money,
-    /// Card payments for sales at the counter.
+    /// Card payments through the provider for sales at the counter.
     card: Money,
+    /// Card payments on a separate terminal.
+    terminal: Money,
     /// All other payments through the provider, such as those of sales on the web and by partners.
     online: Money,
     /// Refunds, manual refunds and lost disputes, less the refunds that failed on this day.
     refunded: Money,
-    /// Cash, card and online payments without what was refunded. Negative if more went back than was paid.
+    /// Cash, card, terminal and online payments without what was refunded. Negative if more went back than was paid.
     total: Money,
 }
 
@@ -76,10 +80,12 @@ pub(super) async fn takings(
 impl ShowTakings {
     pub fn of(day: DayRow<'_>) -> Self {
         let row = day.row;
-        let [cash, card, paid, total] =
-            ["cash", "card", "paid", "total"].map(|column| row.get::<_, i64>(column));
+        let [cash, card, terminal, paid, total] =
+            ["cash", "card", "terminal", "paid", "total"].map(|column| row.get::<_, i64>(column));
+        let show_id = ShowId(row.get("show_id"));
         Self {
-            show_id: ShowId(row.get("show_id")),
+            without_tickets: show_id.is_day(),
+            show_id,
             movie_id: MovieId(row.get("movie_id")),
             title: row.get("title"),
             hall_name: row.get("hall_name"),
@@ -87,7 +93,8 @@ impl ShowTakings {
             tickets: row.get("tickets"),
             cash: day.amount(cash),
             card: day.amount(card),
-            online: day.amount(paid - cash - card),
+            terminal: day.amount(terminal),
+            online: day.amount(paid - cash - card - terminal),
             refunded: day.amount(paid - total),
             total: day.amount(total),
             business_date: day.business_date,
@@ -97,6 +104,7 @@ impl ShowTakings {
 
 impl ReportRow for ShowTakings {
     const COLUMNS: &'static str = "business_date title hall=hall_name starts_at=starts_at_local tickets cash card online refunded total";
+    const LATER_COLUMNS: &'static str = "terminal";
 }
 
 #[cfg(test)]
@@ -118,6 +126,8 @@ mod tests {
             tickets: 2,
             cash: money(1250),
             card: money(0),
+            terminal: money(0),
+            without_tickets: false,
             online: money(0),
             refunded: money(2000),
             total: money(-750),
@@ -125,7 +135,7 @@ mod tests {
         let csv = String::from_utf8(to_csv(&[item], Format::Csv).unwrap()).unwrap();
         let (head, row) = csv.split_once("\r\n").unwrap();
         assert!(head.starts_with("\u{feff}business_date,title,"), "{head}");
-        let expected = "\"2026-12-18\",\"'=1+1\",\"Hall 1, \"\"blue\"\"\",2026-12-18 20:15,2,12.50,0.00,0.00,20.00,-7.50,EUR\r\n";
+        let expected = "\"2026-12-18\",\"'=1+1\",\"Hall 1, \"\"blue\"\"\",2026-12-18 20:15,2,12.50,0.00,0.00,20.00,-7.50,EUR,0.00\r\n";
         assert_eq!(row, expected);
     }
 }

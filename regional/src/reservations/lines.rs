@@ -41,7 +41,7 @@ pub struct SoldLineView {
 }
 
 impl SoldLineView {
-    fn of(show: &Show, line: &OrderLine<'_>) -> Self {
+    pub fn of(show: &Show, line: &OrderLine<'_>) -> Self {
         Self {
             kind: line.kind,
             code: line.code.to_owned(),

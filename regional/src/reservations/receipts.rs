@@ -43,7 +43,7 @@ pub struct ReceiptView {
 }
 
 impl ReceiptView {
-    fn of(show: &Show, receipt: Receipt<'_>) -> Self {
+    pub fn of(show: &Show, receipt: Receipt<'_>) -> Self {
         let heading = receipt.heading;
         Self {
             series: show.id(),

@@ -22,6 +22,12 @@ pub struct Extension {
 }
 
 impl GiftCode {
+    /// The balance, or the uses that are possible now, of a code that is usable.
+    pub fn left_at(&self, now: Timestamp) -> i64 {
+        let extension = self.extension.filter(|_| self.is_past_last_day(now));
+        extension.map_or(self.left, |extension| self.left.min(extension.uses.into()))
+    }
+
     pub(super) fn is_extended(&self, now: Timestamp) -> bool {
         self.extension.is_some_and(|extension| extension.uses > 0 && now < extension.until)
     }

@@ -120,7 +120,7 @@ fn can_retake(show: &Show, reservation: &Reservation, payment: WithId<'_, Paymen
         && reservation.given_up.iter().all(|line| show.is_available(line.seat))
 }
 
-fn new_tickets(show: &Show, seats: &[Line], chance: u32, now: Timestamp) -> Vec<TicketId> {
+pub(crate) fn new_tickets(show: &Show, seats: &[Line], chance: u32, now: Timestamp) -> Vec<TicketId> {
     let id = show.plan.facts.show;
     (0..).zip(seats).map(|(n, _)| TicketId::new(id, now, chance.wrapping_add(n))).collect()
 }

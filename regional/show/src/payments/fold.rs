@@ -245,10 +245,9 @@ impl Show {
         let (reason, status, at) = (reason.into(), RefundStatus::Pending, at.into());
         let paid = &mut self.payments[payment];
         let cash = paid.handed_back(amount);
-        if paid.method.facts().is_cash {
-            paid.write(|details| {
-                details.handouts.push(Handout { amount, cash: Some(cash), refund: Some(id) })
-            });
+        if paid.method.is_at_counter() {
+            let cash = paid.method.facts().is_cash.then_some(cash);
+            paid.write(|details| details.handouts.push(Handout { amount, cash, refund: Some(id) }));
         }
         let (own, rounding) = (id.own(), amount.saturating_sub(cash));
         self.refunds.insert(Refund {

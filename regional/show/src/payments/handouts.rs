@@ -1,4 +1,4 @@
-//! Money that people hand to the customer: refunds of cash, and manual refunds of owed money.
+//! Money that people hand to the customer: refunds in cash or on a separate terminal, and manual refunds of owed money.
 //!
 //! Invariants: cash counts as refunded only if the person who caused the refund stands at a drawer; otherwise it is owed.
 //! Handouts are reversed from the last to the first, so that each reversal restores the rounding before it.
@@ -17,6 +17,8 @@ use crate::{CashFlow, Command, CommandRequest, Event, GivenBack, Refusal, Show, 
 
 /// The reason of a payment whose cash waits for the customer.
 pub const CASH_NOT_COLLECTED: &str = "cash_not_collected";
+/// The reason of a payment that staff must still refund on their terminal.
+const TERMINAL_REFUND_DUE: &str = "terminal_refund_due";
 
 /// Adds [`Event::CashOwed`] for each refund of cash that these events start and that nobody hands out.
 pub(crate) fn owe_cash(show: &Show, request: &CommandRequest, mut events: Vec<Event>) -> Vec<Event> {
@@ -25,7 +27,7 @@ pub(crate) fn owe_cash(show: &Show, request: &CommandRequest, mut events: Vec<Ev
         by_payment.entry(back.payment).or_default().push(back);
     }
     for (id, refunds) in by_payment {
-        let Some(payment) = show.payments.get(&id).filter(|paid| paid.method.facts().is_cash) else {
+        let Some(payment) = show.payments.get(&id).filter(|paid| paid.method.is_at_counter()) else {
             continue;
         };
         // Nobody comes to fetch a value that rounds to nothing.
@@ -95,7 +97,7 @@ pub(crate) fn refund_manually(
     } else {
         // A rounding needs a receipt to stand on. Without one, the count of the drawer shows the odd cents.
         let reservation = show.reservation_of(&payment);
-        let coin = coin_of(&reservation).filter(|_| reservation.has_tickets() && !payment.unclaimed);
+        let coin = coin_of(&reservation).filter(|_| reservation.was_sold() && !payment.unclaimed);
         command.in_cash.then(|| round(amount, coin))
     };
     Ok(vec![Event::RefundedManually { payment: payment.id, amount, reason: command.reason.clone(), cash }])
@@ -127,7 +129,9 @@ impl Payment {
 
 impl Show {
     pub(crate) fn cash_owed(&mut self, id: RefundId) -> Result<(), String> {
-        self.refund_failed(id, CASH_NOT_COLLECTED)?;
+        let is_cash =
+            self.refunds.get(&id).is_some_and(|refund| self.payment_of(&refund).method.facts().is_cash);
+        self.refund_failed(id, if is_cash { CASH_NOT_COLLECTED } else { TERMINAL_REFUND_DUE })?;
         let refund = self.refunds.get_mut(&id).ok_or("an unknown refund")?;
         let payment = &self.payments[refund.payment];
         // The cash that is owed for this refund, on top of what was owed before.
@@ -160,7 +164,7 @@ impl Show {
 
     /// Gives the refunds that wait for the customer this status, if no cash of the payment is owed any longer.
     pub(super) fn end_collection(&mut self, id: PaymentId, status: RefundStatus, at: jiff::Timestamp) {
-        if self.payments.get(&id).is_some_and(|payment| payment.method.facts().is_cash && payment.owed() == 0)
+        if self.payments.get(&id).is_some_and(|payment| payment.method.is_at_counter() && payment.owed() == 0)
         {
             for id in self.owed_refunds(id, RefundStatus::Pending) {
                 if let Some(refund) = self.refunds.get_mut(&id) {

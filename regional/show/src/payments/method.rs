@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::snapshot::packed;
-use crate::versions::ORDERS;
+use crate::versions::{BASKETS, ORDERS};
 
 /// How a reservation is paid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]
@@ -17,6 +17,8 @@ pub enum Method {
     /// The value of tickets that were given back in an exchange. Clients cannot choose it. No money enters or leaves
     /// the cinema with such a payment or its refunds; the payments of the old tickets count instead.
     Exchange,
+    /// A card on a terminal that is not connected to the platform. Staff charge and refund it there.
+    Terminal,
 }
 
 /// Who decides the outcome of a payment and of its refunds.
@@ -39,13 +41,18 @@ pub struct MethodFacts {
     pub settler: Settler,
     /// Only staff take it, and not for their own orders. The audit log records who did.
     pub needs_staff: bool,
-    /// Whether it counts in tills and shifts.
+    /// Whether it is rounded, and counts in the drawer.
     pub is_cash: bool,
     /// Whether reports count its payments and refunds as movements of money.
     pub is_money: bool,
 }
 
 impl Method {
+    /// Whether a cashier moves the money, so that no refund takes place without one.
+    pub fn is_at_counter(self) -> bool {
+        self.facts().settler == Settler::Counter
+    }
+
     pub const fn facts(self) -> MethodFacts {
         let usual = MethodFacts {
             version: 1,
@@ -58,6 +65,9 @@ impl Method {
             Self::Card | Self::Online => usual,
             Self::Cash => {
                 MethodFacts { settler: Settler::Counter, needs_staff: true, is_cash: true, ..usual }
+            }
+            Self::Terminal => {
+                MethodFacts { version: BASKETS, settler: Settler::Counter, needs_staff: true, ..usual }
             }
             Self::GiftCard => MethodFacts { version: ORDERS, settler: Settler::Book, ..usual },
             Self::Exchange => {
@@ -74,5 +84,6 @@ packed!(
         Cash,
         GiftCard,
         Exchange,
+        Terminal,
     }
 );

@@ -35,7 +35,7 @@ pub struct Movement {
     /// Within its journal, from 1.
     pub number: u32,
     pub at: Timestamp,
-    /// The account that took or handed out cash.
+    /// The account that took or handed out cash, or used the terminal.
     pub cashier: Option<UserId>,
     pub kind: MovementKind,
     pub payment: Option<PaymentId>,
@@ -125,7 +125,7 @@ impl Flow {
 
 impl Movements {
     fn cashier(&mut self, method: Method, record: &CommandRecord) -> Option<Slot> {
-        let account = record.by.filter(|_| method.facts().is_cash)?;
+        let account = record.by.filter(|_| method.is_at_counter())?;
         let known = self.cashiers.iter().rposition(|known| *known == account);
         Some(Slot::new(known.unwrap_or_else(|| {
             push(&mut self.cashiers, account);
@@ -286,11 +286,19 @@ impl Show {
         let movements = &mut self.movements;
         let (subject, kind) = (Slot::new(movements.cards.len()), MovementKind::GiftCardSale);
         push(&mut movements.cards, (id, currency));
-        let (at, cashier) = (record.at.into(), movements.cashier(method, record));
-        push(
-            &mut movements.money,
-            Booked { seq, at, kind, subject, method, channel: None, cashier, amount, rounding: 0 },
-        );
+        let shares = match self.baskets.cards.get(&id) {
+            Some(tender) => tender.amounts().collect(),
+            None => vec![(method, amount.saturating_abs(), 0)],
+        };
+        for (method, share, rounding) in shares {
+            let (at, cashier) = (record.at.into(), movements.cashier(method, record));
+            let [amount, rounding] = [share, rounding].map(|value| value.saturating_mul(amount.signum()));
+            let rounding = i32::try_from(rounding).unwrap_or_default();
+            push(
+                &mut movements.money,
+                Booked { seq, at, kind, subject, method, channel: None, cashier, amount, rounding },
+            );
+        }
     }
 }
 

@@ -43,7 +43,7 @@ pub(crate) fn refund(
         no_payment_under_way(show, &reservation)?;
     }
     let is_last = payment.unclaimed
-        || (reservation.has_tickets()
+        || (reservation.was_sold()
             && named.is_none()
             && show.claimed_payments(&reservation).all(|p| p.id == payment.id || p.refundable() == 0));
     // The refund that completes all payments ends the reservation, but owed money never paid for the free tickets

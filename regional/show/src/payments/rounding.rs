@@ -9,13 +9,13 @@ use super::state::{Payment, Refund};
 use crate::{Reservation, Show};
 
 /// The nearest multiple of `coin`; a half goes up.
-pub(super) fn round(value: i64, coin: Option<u32>) -> i64 {
+pub(crate) fn round(value: i64, coin: Option<u32>) -> i64 {
     let coin = i64::from(coin.unwrap_or(1).max(1));
     (value.saturating_add(coin / 2) / coin).saturating_mul(coin)
 }
 
 /// The smallest cash amount under the reservation's terms.
-pub(super) fn coin_of(reservation: &Reservation) -> Option<u32> {
+pub(crate) fn coin_of(reservation: &Reservation) -> Option<u32> {
     reservation.terms()?.cash_rounding
 }
 
@@ -81,7 +81,9 @@ impl Payment {
     }
 
     fn round(&self, value: i64) -> i64 {
-        round(value, self.details.as_ref().and_then(|details| details.coin))
+        let (coin, carry) =
+            self.details.as_ref().map_or((None, 0), |details| (details.coin, details.carry.into()));
+        round(value.saturating_add(carry), coin).saturating_sub(round(carry, coin))
     }
 }
 

@@ -82,6 +82,8 @@ pub(crate) struct Details {
     pub dispute: Option<Dispute>,
     /// The smallest cash amount, if the payment is rounded.
     pub coin: Option<u32>,
+    /// See [`crate::baskets::BasketEvent::CashRounded`].
+    pub carry: u32,
     /// The manual refunds and the refunds of cash that are not reversed, oldest first.
     pub handouts: Vec<Handout>,
 }
@@ -333,7 +335,7 @@ packed!(
 packed!(enum First { Pending, Completed, Failed { declined } });
 packed!(struct Details {
     token, book, reference, failure, is_declined, first, owed, refunded_manually, transferred, dispute,
-    coin, handouts,
+    coin, carry, handouts,
 });
 packed!(
     enum RefundStatus {

@@ -121,6 +121,8 @@ pub(super) struct Standing {
 #[derive(Clone, Debug)]
 pub(super) struct Account {
     pub parts: Vec<Part>,
+    /// See [`Reservation::is_food`].
+    pub is_food: bool,
 }
 
 impl Account {
@@ -128,7 +130,7 @@ impl Account {
     /// after steps at a platform version below 3: a surplus is a cancellation fee, and a shortfall was goodwill.
     pub fn open(reservation: &Reservation, kept: i64) -> Self {
         let terms = reservation.terms();
-        let mut account = Self { parts: Vec::new() };
+        let mut account = Self { parts: Vec::new(), is_food: reservation.is_food() };
         if reservation.status != ReservationStatus::Refunded {
             for entry in bill(reservation.order.as_deref(), &reservation.seats).entries() {
                 let seats = reservation.seats.iter().filter(|line| match (entry.subject, terms) {
@@ -240,6 +242,6 @@ impl Show {
     }
 }
 
-packed!(struct Account { parts });
+packed!(struct Account { parts, is_food });
 packed!(struct Standing { subject, quantity, value });
 packed!(struct Part { subject, seat, quantity, paid, refunded, left, portions });

@@ -147,7 +147,9 @@ impl Account {
     /// If no ticket remains after the shares, takes back the lines of which nothing remains: no later refund could.
     fn with_empty_lines(&self, mut shares: Vec<Share>) -> Vec<Share> {
         let is_ticket = |share: &&Share| matches!(self.parts[share.part].subject, Subject::Ticket { .. });
-        if shares.iter().filter(is_ticket).filter(|share| share.quantity > 0).count() < self.tickets().count()
+        if self.is_food
+            || shares.iter().filter(is_ticket).filter(|share| share.quantity > 0).count()
+                < self.tickets().count()
         {
             return shares;
         }

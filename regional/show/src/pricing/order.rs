@@ -33,6 +33,8 @@ pub struct Order {
     pub channel: SalesChannel,
     pub items: Vec<OrderedItem>,
     pub handed_out_at: Option<Timestamp>,
+    /// The order never had seats, so its items do not end with them.
+    pub(crate) is_food: bool,
     /// The number of canceled tickets whose non-refundable fees the cinema keeps.
     kept_ticket_fees: i64,
     keeps_order_fees: bool,
@@ -61,6 +63,7 @@ impl Order {
             channel,
             items: Vec::new(),
             handed_out_at: None,
+            is_food: false,
             kept_ticket_fees: 0,
             keeps_order_fees: false,
             tax_rounding: 0,
@@ -70,7 +73,7 @@ impl Order {
 
     /// The same terms and channel with these items, and without the effects of later events.
     pub(crate) fn as_placed(&self, items: &[OrderedItem]) -> Self {
-        Self { items: items.to_vec(), ..Self::new(self.terms.clone(), self.channel) }
+        Self { items: items.to_vec(), is_food: self.is_food, ..Self::new(self.terms.clone(), self.channel) }
     }
 
     /// Like [`Self::as_placed`], but with the rounded tax that an exchange brought along.
@@ -127,7 +130,7 @@ pub(crate) fn bill<'a>(order: Option<&'a Order>, seats: &[Line]) -> Bill<'a> {
         bill.charge(line.into(), 1, line.amount);
     }
     let Some(order) = order else { return bill };
-    if !seats.is_empty() || order.handed_out_at.is_some() {
+    if !seats.is_empty() || order.is_food || order.handed_out_at.is_some() {
         for ordered in &order.items {
             if let Some(at) = order.terms.items.iter().position(|item| item.code == ordered.code) {
                 bill.charge(Subject::Item(at), ordered.quantity.into(), order.terms.items[at].price.amount);
@@ -194,13 +197,18 @@ impl Show {
 
     /// The lines of [`Reservation::total_minor`].
     pub fn breakdown(&self, reservation: &Reservation) -> Breakdown {
-        reservation
-            .priced(|order, seats| Breakdown::of(&bill(order, seats).entries(), reservation.terms(), self))
+        reservation.priced(|order, seats| self.breakdown_of(order, seats))
+    }
+
+    pub(crate) fn breakdown_of(&self, order: Option<&Order>, seats: &[Line]) -> Breakdown {
+        Breakdown::of(&bill(order, seats).entries(), order.map(|order| &*order.terms), self)
     }
 
     /// The order that a new reservation gets.
     pub(crate) fn new_order(&self, channel: SalesChannel) -> Option<Box<Order>> {
-        self.terms.clone().map(|terms| Box::new(Order::new(terms, channel)))
+        self.terms
+            .clone()
+            .map(|terms| Box::new(Order { is_food: self.id().is_day(), ..Order::new(terms, channel) }))
     }
 
     /// The total of a new reservation of these seats.
@@ -234,7 +242,7 @@ fn priced_lines(seats: &[SeatLine]) -> Vec<Line> {
 }
 
 packed!(struct Order {
-    terms, channel, items, handed_out_at, kept_ticket_fees, keeps_order_fees, tax_rounding,
+    terms, channel, items, handed_out_at, is_food, kept_ticket_fees, keeps_order_fees, tax_rounding,
     first_tax_rounding,
 });
 packed!(struct OrderedItem { code, quantity });

@@ -191,8 +191,8 @@ impl Show {
         let (issued, statement) = (self.series.issued[slot.at()], self.series.statement_of(slot));
         let breakdown = self.difference(issued.previous, statement);
         let takes_back = |kind| breakdown.lines.iter().any(|line| line.kind == kind && line.quantity != 0);
-        let is_cancellation =
-            takes_back(LineKind::Ticket) || (takes_back(LineKind::Item) && !statement.seats.is_empty());
+        let is_cancellation = takes_back(LineKind::Ticket)
+            || (takes_back(LineKind::Item) && (!statement.seats.is_empty() || self.id().is_day()));
         let kind = match issued.previous {
             None => ReceiptKind::Sale,
             Some(_) if statement.is_exchange => ReceiptKind::Exchange,

@@ -135,7 +135,7 @@ macro_rules! show_bound {
     };
 }
 
-show_bound!(GiftCodeId, PaymentId, RedemptionId, RefundId, ReservationId);
+show_bound!(types::BasketId, GiftCodeId, PaymentId, RedemptionId, RefundId, ReservationId);
 
 /// Large types of the journal, of which a state has few, keep the form that they have there.
 macro_rules! as_in_the_journal {
@@ -152,7 +152,7 @@ macro_rules! as_in_the_journal {
     )*};
 }
 
-as_in_the_journal!(Created, Seller, Terms, TradeIn);
+as_in_the_journal!(crate::baskets::Basket, Created, Seller, Terms, TradeIn);
 
 macro_rules! texts {
     ($($name:ty),*) => {$(

@@ -167,7 +167,7 @@ impl<'a> WindUp<'a> {
                 let command = ExchangeCommand::PutBack(command, self.refund_id(old));
                 self.execute(old, Command::Exchange(Box::new(command)))?;
             }
-            Method::Card | Method::Online | Method::Cash => {}
+            Method::Card | Method::Online | Method::Cash | Method::Terminal => {}
         }
         self.execute(refund.show(), Command::SettleRefund { refund, failed: None })
     }

@@ -96,6 +96,13 @@ fn blocker(show: &Show, before: Timestamp) -> Option<String> {
     if ends >= before {
         return Some(format!("it ends at {ends}"));
     }
+    // A business day has up to 25 hours, and its journal takes baskets for two more.
+    if show.id().is_day() && before.duration_since(show.starts_at).as_hours() < 27 {
+        return Some("its business day has not ended".into());
+    }
+    if let Some(basket) = show.baskets().unfinished().next() {
+        return Some(format!("unsettled: {} is under way", basket.id));
+    }
     if let Some(payment) = show.payments.values().find(|payment| payment.is_open()) {
         return Some(format!("unsettled: {} is under way", payment.id));
     }

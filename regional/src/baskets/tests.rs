@@ -1,0 +1,1 @@
+//! Baskets, in one region with a real Postgres.
