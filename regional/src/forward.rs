@@ -8,14 +8,16 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use common::backoff::Backoff;
+use common::problem_codes::Catalogue;
 use common::rendezvous::{score, seed};
-use common::{RegionName, ShowId};
+use common::{FieldError, Problem, RegionName, ShowId};
 use engine::forwarding::Handler;
 use engine::leaders::LeaderError;
 use futures::future::BoxFuture;
+use http::StatusCode;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
+use serde_json::{Map, Value};
 use tonic::Status;
 
 use crate::app::App;
@@ -36,6 +38,35 @@ pub trait Call: Serialize + DeserializeOwned + Send + Sync {
 
     /// Executes the call in this process.
     async fn run(&self, app: &App, journal: ShowId) -> Result<Self::Reply, LeaderError>;
+}
+
+/// A [`Problem`] on its way between two processes.
+#[derive(Serialize, Deserialize)]
+pub struct Refused {
+    status: u16,
+    code: String,
+    detail: String,
+    errors: Vec<FieldError>,
+    members: Map<String, Value>,
+    retry_after_secs: Option<u32>,
+}
+
+impl From<Problem> for Refused {
+    fn from(Problem { status, code, detail, errors, members, retry_after_secs }: Problem) -> Self {
+        Self { status: status.as_u16(), code: code.into(), detail, errors, members, retry_after_secs }
+    }
+}
+
+impl Refused {
+    pub fn into_problem(self, codes: &Catalogue) -> Problem {
+        let Self { status, code, detail, errors, members, retry_after_secs } = self;
+        match (StatusCode::from_u16(status), codes.find(&code)) {
+            (Ok(status), Some(known)) => {
+                Problem { status, code: known.code, detail, errors, members, retry_after_secs }
+            }
+            _ => Problem::internal(format!("another process refused with the unknown code {code}")),
+        }
+    }
 }
 
 #[derive(Serialize, Deserialize)]

@@ -8,12 +8,9 @@ use axum::response::Response;
 use common::authz::Authorized;
 use common::http::{Json, Path, Query, RequiredIdempotencyKey};
 use common::problem::ProblemDetails;
-use common::problem_codes::Catalogue;
-use common::{FieldError, Money, Problem, ReservationId, ShowId, UserId, clock};
+use common::{Money, Problem, ReservationId, ShowId, UserId, clock};
 use engine::leaders::{CommandResult, LeaderError, ShowHandle};
-use http::StatusCode;
 use serde::{Deserialize, Serialize};
-use serde_json::{Map, Value};
 use show::exchange::{ExchangeCommand, TradeIn, appraise, new_total};
 use show::{
     CashFlow, Command, Contact, Decision, Event, ReservationStatus, Reserve, SeatSelection, Show, decide,
@@ -22,7 +19,7 @@ use utoipa::ToSchema;
 
 use crate::app::App;
 use crate::commands::{CallerContext, DryRun, RequestOrigin, mark_replayed, with_show_headers};
-use crate::forward::{self, Call};
+use crate::forward::{self, Call, Refused};
 use crate::origin::is_public;
 use crate::payments::saga;
 use crate::reservations::reference;
@@ -259,34 +256,5 @@ impl Call for StartExchange {
             }
         };
         Ok(Ok(Started { view: view.ok_or_else(no_event)?, repeated }))
-    }
-}
-
-/// A [`Problem`] on its way between two processes.
-#[derive(Serialize, Deserialize)]
-pub struct Refused {
-    status: u16,
-    code: String,
-    detail: String,
-    errors: Vec<FieldError>,
-    members: Map<String, Value>,
-    retry_after_secs: Option<u32>,
-}
-
-impl From<Problem> for Refused {
-    fn from(Problem { status, code, detail, errors, members, retry_after_secs }: Problem) -> Self {
-        Self { status: status.as_u16(), code: code.into(), detail, errors, members, retry_after_secs }
-    }
-}
-
-impl Refused {
-    fn into_problem(self, codes: &Catalogue) -> Problem {
-        let Self { status, code, detail, errors, members, retry_after_secs } = self;
-        match (StatusCode::from_u16(status), codes.find(&code)) {
-            (Ok(status), Some(known)) => {
-                Problem { status, code: known.code, detail, errors, members, retry_after_secs }
-            }
-            _ => Problem::internal(format!("another process refused with the unknown code {code}")),
-        }
     }
 }

@@ -204,6 +204,7 @@ mod tests {
             proof: None,
             status: TicketStatus::Valid,
             token: "x".repeat(300),
+            code: String::new(),
             admitted_at: None,
             outside: false,
             show: ShowBrief {

@@ -4,12 +4,15 @@ mod commands;
 mod decide;
 mod events;
 mod fold;
+mod group;
 mod state;
 mod used;
 
 pub use commands::{CheckIn, Exit, UndoScan};
 pub(crate) use decide::{check_in, exit, undo_scan};
 pub use events::ScanPurpose;
+pub(crate) use group::scan_group;
+pub use group::{GroupScan, Party};
 pub(crate) use state::ticket_at;
 pub use state::{Admission, Ticket, TicketStatus};
 pub(crate) use used::Interventions;

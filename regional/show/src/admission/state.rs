@@ -1,5 +1,6 @@
 //! The state of each ticket, and its scans.
 
+use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
 use types::{ShowBound, TicketId, UserId};
 
@@ -7,6 +8,9 @@ use super::events::ScanPurpose;
 use crate::compact::hash;
 use crate::snapshot::packed;
 use crate::{Moment, Named, Reservation, Show, Slab, Slot, WithId};
+
+/// How long before its start a show admits at the door of the whole cinema. The door's page has the same rule.
+const DOORS_OPEN: SignedDuration = SignedDuration::from_mins(60);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]
 #[serde(rename_all = "snake_case")]
@@ -29,6 +33,10 @@ pub struct Ticket {
 }
 
 impl Ticket {
+    pub fn is_void(&self) -> bool {
+        matches!(self.status, TicketStatus::Canceled | TicketStatus::Refunded)
+    }
+
     pub fn is_inside(&self) -> bool {
         !self.passages.is_multiple_of(2)
     }
@@ -108,10 +116,25 @@ impl Show {
         ticket.admission.map(|slot| &self.admissions[slot.at()])
     }
 
-    /// The ticket that was scanned under this nonce, and the purpose of the scan.
+    /// Whether the show starts soon or is running.
+    pub fn is_door_open(&self, at: Timestamp) -> bool {
+        self.starts_at.duration_since(at) <= DOORS_OPEN && at < self.ends_at()
+    }
+
+    fn last_scan(&self, nonce: &str) -> Option<Slot> {
+        self.nonces.find(hash(nonce), |slot| *self.admissions[slot.at()].nonce == *nonce)
+    }
+
+    /// All tickets that were scanned under this nonce. One command has recorded them, so they follow each other.
+    pub fn scanned_with(&self, nonce: &str) -> Vec<TicketId> {
+        let scans = &self.admissions[..self.last_scan(nonce).map_or(0, |slot| slot.at() + 1)];
+        let first = scans.iter().rposition(|scan| *scan.nonce != *nonce).map_or(0, |other| other + 1);
+        scans[first..].iter().map(|scan| TicketId::within(self.id(), scan.ticket)).collect()
+    }
+
+    /// The last ticket that was scanned under this nonce, and the purpose of the scan.
     pub(crate) fn scanned_by(&self, nonce: &str) -> Option<(TicketId, ScanPurpose)> {
-        let slot = self.nonces.find(hash(nonce), |slot| *self.admissions[slot.at()].nonce == *nonce)?;
-        let scan = &self.admissions[slot.at()];
+        let scan = &self.admissions[self.last_scan(nonce)?.at()];
         Some((TicketId::within(self.id(), scan.ticket), scan.purpose))
     }
 }

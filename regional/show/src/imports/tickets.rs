@@ -11,8 +11,8 @@ use crate::life_cycle::scheduled;
 use crate::seating::seat;
 use crate::snapshot::packed;
 use crate::{
-    Contact, Event, Purpose, Refusal, Reservation, ReservationStatus, ScanPurpose, Seat, SeatLine,
-    SeatStatus, SeatType, Show, Ticket, TicketStatus, Visibility,
+    Contact, Event, Purpose, Refusal, Reservation, ReservationStatus, Seat, SeatLine, SeatStatus, SeatType,
+    Show, Ticket, Visibility,
 };
 
 /// Keeps an entry below half a megabyte. The next command continues.
@@ -241,27 +241,9 @@ impl Show {
         self.imported.get(&ticket.own).map(|source| &source.barcode)
     }
 
-    /// The ticket that a scan of this barcode means. Of several, it is one for which the scan is possible, and for a
-    /// repeated scan the same again.
-    pub fn ticket_of_barcode(
-        &self,
-        barcode: &Barcode,
-        nonce: &str,
-        purpose: ScanPurpose,
-    ) -> Option<TicketId> {
-        let repeated = self.scanned_by(nonce).map(|(ticket, _)| ticket);
-        let own = self.imported.iter().filter(|(_, source)| source.barcode == *barcode);
-        let tickets = own.filter_map(|(own, _)| Some(self.ticket(TicketId::within(self.id(), *own))?.1));
-        let best = tickets.min_by_key(|ticket| {
-            let is_possible = match purpose {
-                ScanPurpose::Entry => !ticket.is_inside(),
-                ScanPurpose::Exit => ticket.is_inside(),
-                ScanPurpose::Undo => ticket.passages > 0,
-            };
-            let is_void = matches!(ticket.status, TicketStatus::Canceled | TicketStatus::Refunded);
-            (repeated != Some(ticket.id), is_void, !is_possible, ticket.seat)
-        });
-        best.map(|ticket| ticket.id)
+    pub(crate) fn tickets_of_barcode(&self, barcode: &Barcode) -> impl Iterator<Item = TicketId> {
+        let own = self.imported.iter().filter(move |(_, source)| source.barcode == *barcode);
+        own.map(|(own, _)| TicketId::within(self.id(), *own))
     }
 
     pub(crate) fn tickets_imported(

@@ -24,22 +24,14 @@ fn sale(stage: &mut Stage, tickets: &[(&str, &str)]) -> OldSale {
     }
 }
 
-fn import(stage: &mut Stage, tickets: &[(&str, &str)]) -> (ReservationId, Decision) {
+pub(super) fn import(stage: &mut Stage, tickets: &[(&str, &str)]) -> (ReservationId, Decision) {
     let (sale, chance) = (sale(stage, tickets), stage.chance());
     (sale.id, stage.execute(Command::ImportTickets { sales: [sale].into(), chance }))
 }
 
 /// The seat that the barcode admits to.
 fn scan(stage: &mut Stage, barcode: &str, nonce: &str) -> Result<String, Refusal> {
-    let found = stage.show.ticket_of_barcode(&Barcode::new(barcode).unwrap(), nonce, ScanPurpose::Entry);
-    let ticket = found.ok_or(Refusal::UnknownTicket)?;
-    refused(stage.execute(Command::CheckIn(CheckIn {
-        ticket,
-        nonce: nonce.into(),
-        at: None,
-        force: false,
-    })))?;
-    Ok(stage.show.plan.place(stage.show.ticket(ticket).unwrap().1.seat).name.to_owned())
+    groups::pass(stage, groups::entry(Party::Barcode(Barcode::new(barcode).unwrap()), 1, nonce))
 }
 
 #[test]

@@ -1,0 +1,107 @@
+//! One scan for several tickets: those of a booking, of a shared barcode, or of the usher's choice.
+//!
+//! Invariant: the tickets are chosen in the decision, so scanners that work at once never take the same one. Each gets the
+//! event of a scan of its own, and all of these have the same nonce.
+
+use std::collections::BTreeSet;
+
+use jiff::Timestamp;
+use serde::{Deserialize, Serialize};
+use types::{ReservationId, TicketId, UserId};
+
+use super::{CheckIn, Exit, ScanPurpose, Ticket, UndoScan, check_in, exit, undo_scan};
+use crate::imports::Barcode;
+use crate::{Event, Refusal, Show, WithId};
+
+/// The tickets that a scan can mean.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Party {
+    Booking(ReservationId),
+    Barcode(Barcode),
+    Tickets(BTreeSet<TicketId>),
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct GroupScan {
+    pub party: Party,
+    /// How many pass at most. The scan is refused only if nobody can.
+    pub count: usize,
+    /// These are taken first; then the order of the seats counts.
+    pub preferred: BTreeSet<TicketId>,
+    pub nonce: String,
+    /// As in [`CheckIn::at`].
+    pub at: Option<Timestamp>,
+    /// If too few tickets admit, others are recorded too.
+    pub force: bool,
+    pub purpose: ScanPurpose,
+    /// Of an undo.
+    pub reason: String,
+}
+
+impl GroupScan {
+    /// The simplest command that has this effect.
+    pub fn into_command(self) -> crate::Command {
+        use crate::Command;
+        let only = match &self.party {
+            Party::Tickets(tickets) if tickets.len() == 1 => tickets.first().copied(),
+            _ => None,
+        };
+        let Some(ticket) = only else { return Command::ScanGroup(Box::new(self)) };
+        let Self { nonce, at, force, reason, .. } = self;
+        match self.purpose {
+            ScanPurpose::Entry => Command::CheckIn(CheckIn { ticket, nonce, at, force }),
+            ScanPurpose::Exit => Command::Exit(Exit { ticket, nonce, at }),
+            ScanPurpose::Undo => Command::UndoScan(UndoScan { ticket, nonce, reason }),
+        }
+    }
+}
+
+impl Show {
+    /// Void ones too.
+    pub fn tickets_of(&self, party: &Party) -> Vec<WithId<'_, Ticket>> {
+        let ticket = |id| Some(self.ticket(id)?.1);
+        match party {
+            Party::Booking(id) => self.reservations.get(id).into_iter().flat_map(WithId::tickets).collect(),
+            Party::Barcode(barcode) => self.tickets_of_barcode(barcode).filter_map(ticket).collect(),
+            Party::Tickets(ids) => ids.iter().copied().filter_map(ticket).collect(),
+        }
+    }
+}
+
+pub(crate) fn scan_group(
+    show: &Show,
+    scan: &GroupScan,
+    by: Option<UserId>,
+    now: Timestamp,
+) -> Result<Vec<Event>, Refusal> {
+    let mut tickets = show.tickets_of(&scan.party);
+    if tickets.is_empty() || scan.preferred.iter().any(|id| show.ticket(*id).is_none()) {
+        return Err(Refusal::UnknownTicket);
+    }
+    if let Some((earlier, purpose)) = show.scanned_by(&scan.nonce) {
+        let is_same = purpose == scan.purpose && tickets.iter().any(|ticket| ticket.id == earlier);
+        return if is_same { Ok(Vec::new()) } else { Err(Refusal::NonceReused) };
+    }
+    let pass = |ticket, force| {
+        let (nonce, at) = (scan.nonce.clone(), scan.at);
+        match scan.purpose {
+            ScanPurpose::Entry => check_in(show, &CheckIn { ticket, nonce, at, force }, now),
+            ScanPurpose::Exit => exit(show, &Exit { ticket, nonce, at }, now),
+            ScanPurpose::Undo => {
+                undo_scan(show, &UndoScan { ticket, nonce, reason: scan.reason.clone() }, by, now)
+            }
+        }
+    };
+    tickets.sort_by_cached_key(|ticket| {
+        (pass(ticket.id, false).is_err(), !scan.preferred.contains(&ticket.id), ticket.is_void(), ticket.seat)
+    });
+    let mut events = Vec::new();
+    for ticket in tickets.iter().take(scan.count) {
+        match pass(ticket.id, scan.force) {
+            Ok(more) => events.extend(more),
+            Err(refusal) if events.is_empty() => return Err(refusal),
+            Err(_) => break,
+        }
+    }
+    Ok(events)
+}
