@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::json::{METHODS, entries};
 
 /// The groups of the API's calls. A tag that is not listed here appears without a description.
-const TAGS: [(&str, &str); 15] = [
+const TAGS: [(&str, &str); 17] = [
     ("auth", "Sign-up, access tokens, sessions and passwords"),
     ("accounts", "The caller's own account, and other accounts for administrators"),
     ("policy", "Which role may do what"),
