@@ -91,7 +91,14 @@ const UNITS: &str = "€ EUR; euro EUR; euros EUR; £ GBP EGP; ¥ JPY CNY; 円 J
     fr CHF; sfr CHF; kr SEK NOK DKK ISK; zl PLN; kc CZK; ft HUF; lei RON; ₺ TRY; tl TRY; ₴ UAH; ₽ RUB; ₪ ILS; ฿ THB; \
     ₱ PHP; ₫ VND; rp IDR; rm MYR; r ZAR";
 
-fn is_unit_of(unit: &str, currency: Currency) -> bool {
+/// The currency in a column's name, folded: `Balance (USD)`, `Wert [in €]`.
+pub fn currency_in(name: &str) -> Option<String> {
+    let mut words = name.split_once(['(', '['])?.1.split([' ', ')', ']']).take(3);
+    let is_sign = |word: &str| UNITS.split("; ").any(|entry| entry.split(' ').next() == Some(word));
+    words.find(|word| word.parse::<Currency>().is_ok() || is_sign(&fold(word))).map(fold)
+}
+
+pub fn is_unit_of(unit: &str, currency: Currency) -> bool {
     let is_sign = |entry: &str| {
         let mut words = entry.split(' ');
         words.next() == Some(unit) && words.any(|code| code == currency.as_str())

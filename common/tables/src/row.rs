@@ -8,7 +8,7 @@ use types::Currency;
 use types::text::{fold, shortened, trim};
 
 use crate::dates::{self, Order};
-use crate::numbers::{Written, whole};
+use crate::numbers::{Written, is_unit_of, whole};
 use crate::{Cell, Field, Refusal, times};
 
 /// No date, time or number is longer.
@@ -21,6 +21,8 @@ pub(crate) struct Place {
     pub index: usize,
     pub order: Option<Order>,
     pub decimal_mark: Option<char>,
+    /// The sign or code in the column's name.
+    pub currency: Option<String>,
 }
 
 #[derive(Clone, Debug)]
@@ -43,6 +45,13 @@ pub(crate) fn plain(cell: &Cell) -> Option<String> {
     // Most values need no tables of Unicode.
     let is_simple = text.bytes().all(|b| b.is_ascii_graphic() || b == b' ') && !text.contains("  ");
     Some(if is_simple { text.to_ascii_lowercase() } else { fold(&text) })
+}
+
+/// `90,815,471` and `90815471.0`, but not `4711.02`, which may be a booking with the number of its ticket.
+fn is_formatted_number(text: &str) -> bool {
+    let Some(number) = Written::new(text).filter(|number| number.digits == text) else { return false };
+    let is_whole = |mark| number.parts(mark).is_some_and(|(_, decimals)| decimals.bytes().all(|b| b == b'0'));
+    text.contains(['.', ',']) && (is_whole('.') || is_whole(','))
 }
 
 impl Row {
@@ -81,7 +90,10 @@ impl Row {
         self.read(field, advice, |text, _, cell| {
             let is_exponent = text.contains("e+") && text.replace(',', ".").parse::<f64>().is_ok();
             let has_lost_digits = is_exponent || (cell.is_number && text.len() > 15);
-            if has_lost_digits { Err("has lost digits in a spreadsheet".into()) } else { Ok(()) }
+            if has_lost_digits {
+                return Err("has lost digits in a spreadsheet".into());
+            }
+            if is_formatted_number(text) { Err("was formatted as a number".into()) } else { Ok(()) }
         })?;
         // The two ways to keep a spreadsheet from reading a code as a number.
         Ok(self.known(field).map(|text| {
@@ -107,7 +119,12 @@ impl Row {
                     .map(|(time, _)| Some(time))
                     .ok_or_else(|| "is not a time".to_owned());
             }
-            match times::time(times::split(text).1.unwrap_or(text)) {
+            let (before, time) = times::split(text);
+            let has_digits_before = time.is_some() && before.contains(|c: char| c.is_ascii_digit());
+            match times::time(time.unwrap_or(text)) {
+                Some(_) if has_digits_before && dates::meanings(text).is_empty() => {
+                    Err("is not a single time".to_owned())
+                }
                 Some((time, _)) => Ok(Some(time)),
                 None if !dates::meanings(text).is_empty() => Ok(None),
                 None => Err("is not a time".to_owned()),
@@ -122,6 +139,10 @@ impl Row {
     }
 
     pub fn minutes(&self, field: &str) -> Result<Option<i32>, Refusal> {
+        // Distributors announce films before their length is known.
+        if ["tba", "tbc", "tbd"].iter().any(|word| word.eq_ignore_ascii_case(self.text(field))) {
+            return Ok(None);
+        }
         self.read(field, ("bad-runtime", "write it as 112"), |text, _, _| {
             times::minutes(text).ok_or_else(|| "is not a number of minutes".into())
         })
@@ -135,6 +156,14 @@ impl Row {
 
     /// In minor units.
     pub fn amount(&self, field: &str, currency: Currency) -> Result<Option<i64>, Refusal> {
+        self.read(field, ("bad-amount", "convert it, and rename the column"), |_, place, _| {
+            match &place.currency {
+                Some(unit) if !is_unit_of(unit, currency) => {
+                    Err(format!("is in {}, not in {currency}", unit.to_uppercase()))
+                }
+                _ => Ok(()),
+            }
+        })?;
         self.read(field, ("bad-amount", "write it as 1234.50"), |text, place, cell| {
             let written = Written::new(text).ok_or("is not an amount")?;
             let mark = match (written.marks().as_slice(), place.decimal_mark) {

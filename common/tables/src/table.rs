@@ -11,7 +11,7 @@ use crate::dates::{self, Order};
 use crate::decode::decode;
 use crate::delimited::Delimited;
 use crate::json::{self, Json};
-use crate::numbers::Written;
+use crate::numbers::{Written, currency_in};
 use crate::report::{self, ImportField};
 use crate::row::{Place, plain};
 use crate::{
@@ -138,7 +138,8 @@ pub fn read(
     };
     report.header_line = Some(header.line).filter(|line| *line > 0);
     let place = |(index, field): (usize, &Option<&'static Field>)| {
-        Some(Place { field: (*field)?, index, order: None, decimal_mark: None })
+        let currency = currency_in(&shortened(header.cells.get(index)?.trimmed(), 100));
+        Some(Place { field: (*field)?, index, order: None, decimal_mark: None, currency })
     };
     let places = Arc::new(assigned.iter().enumerate().filter_map(place).collect());
     let mut table = Table { source, header, places, max_rows, report };

@@ -143,7 +143,7 @@ fn times_amounts_and_codes_are_read_or_refused() {
         (Ok(None), Ok(Some(jiff::civil::Time::midnight())))
     );
     assert_eq!(row("2026-03-15T20:15-05:00").offset("day"), Some(jiff::tz::offset(-5)));
-    for bad in ["25:00", "20:5", "13 pm", "14:00-16:00", "evening"] {
+    for bad in ["25:00", "20:5", "13 pm", "evening"] {
         assert!(row(bad).time("day").is_err(), "{bad}");
     }
     let amount =
@@ -161,6 +161,69 @@ fn times_amounts_and_codes_are_read_or_refused() {
     );
     assert!(row("4,00638E+12").code("other").is_err() && row("1.000").integer("other").is_err());
     assert_eq!(row("['A', 'B, C']").list("other"), ["A", "B, C"]);
+}
+
+#[test]
+fn a_period_gives_its_start_and_several_times_are_refused() {
+    for (text, hour, offset) in [
+        ("14:00-16:00", 14, None),
+        ("14:00 - 16:00", 14, None),
+        ("10:00-12:00", 10, None),
+        ("10:00:00-12:00:00", 10, None),
+        ("20.00 – 22.15 Uhr", 20, None),
+        ("7 pm - 9:15 pm", 19, None),
+        ("2027-01-21 23:00 – 01:00", 23, None),
+        ("Fri 20:00", 20, None),
+        ("2027-01-21T23:00-03:00", 23, Some(-3)),
+        ("2027-01-21 23:00:00-03", 23, Some(-3)),
+        ("2027-01-21 23:00 -0300", 23, Some(-3)),
+        ("2027-01-21 23:00+01:00", 23, Some(1)),
+        ("2027-01-21 23:00 UTC", 23, Some(0)),
+    ] {
+        let expected = (Ok(Some(jiff::civil::time(hour, 0, 0, 0))), offset.map(jiff::tz::offset));
+        assert_eq!((row(text).time("day"), row(text).offset("day")), expected, "{text}");
+    }
+    for bad in [
+        "14:00, 17:00",
+        "14:00 17:00",
+        "11:00 + 14:00",
+        "2 pm & 5 pm",
+        "7:30 - 9:15 pm",
+        "20:00-05:00",
+        "2027-01-21 14:00 17:00",
+    ] {
+        assert!(row(bad).time("day").is_err(), "{bad}");
+    }
+}
+
+#[test]
+fn a_length_that_may_be_minutes_and_seconds_is_refused() {
+    let minutes = |text| row(text).minutes("other");
+    assert_eq!(
+        ["1:58:47", "ca. 95 Min.", "7 h 19", "TBC"].map(minutes),
+        [Some(119), Some(95), Some(439), None].map(Ok)
+    );
+    for bad in ["12:30", "12:30:00", "1:58:60", "1:58:00:00"] {
+        assert!(minutes(bad).is_err(), "{bad}");
+    }
+}
+
+#[test]
+fn a_code_that_was_formatted_as_a_number_is_refused() {
+    for bad in ["90,815,471", "90.815.471", "90815471.0", "90,815,471.00"] {
+        assert!(row(bad).code("other").is_err(), "{bad}");
+    }
+    for code in ["4711.02", "A1.000", "6035 7100 1234", "'90.815.471"] {
+        assert_eq!(row(code).code("other"), Ok(Some(code.trim_start_matches('\''))));
+    }
+}
+
+#[test]
+fn the_currency_in_the_name_of_a_column_counts() {
+    for (unit, expected) in [("USD", "bad-amount"), ("in £", "bad-amount"), ("€", "x 900"), ("all", "x 900")]
+    {
+        assert_eq!(rows(&table(format!("name,Price ({unit})\nx,9\n"))), [expected], "{unit}");
+    }
 }
 
 fn zipped(parts: &[(&str, &str)]) -> Vec<u8> {

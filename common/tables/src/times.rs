@@ -13,25 +13,49 @@ pub fn split(text: &str) -> (&str, Option<&str>) {
             before.strip_suffix('t').is_some_and(|date| date.ends_with(|c: char| c.is_ascii_digit()));
         c.is_ascii_digit() && (before.is_empty() || before.ends_with(' ') || follows_date)
     };
+    // The `T` stays with the time, where it tells an offset from the end of a period.
+    let with_mark = |(at, _): (usize, char)| at - usize::from(text[..at].ends_with('t'));
     // A number without minutes or a unit belongs to the date.
     let is_time =
         |at: &usize| !text[*at..].bytes().all(|b| b.is_ascii_digit()) && time(&text[*at..]).is_some();
-    let Some(at) = text.char_indices().take(60).filter(is_start).map(|(at, _)| at).find(is_time) else {
+    let Some(at) = text.char_indices().take(60).filter(is_start).map(with_mark).find(is_time) else {
         return (text, None);
     };
-    let date = text[..at].strip_suffix('t').unwrap_or(&text[..at]).trim_end_matches([' ', ',', '-', '@']);
-    (date.strip_suffix(" at").or_else(|| date.strip_suffix(" um")).unwrap_or(date), Some(&text[at..]))
+    let (date, time) = text.split_at(at);
+    let date = date.trim_end_matches([' ', ',', '-', '@']);
+    (date.strip_suffix(" at").or_else(|| date.strip_suffix(" um")).unwrap_or(date), Some(time))
 }
 
-/// `20:15`, `20.15 Uhr`, `20h15`, `8:15 pm`, `8 p.m.`, `20:15:00.000+01:00`.
+/// What seems to last this long is more likely something else: `20:00-05:00` an offset, `12:30` minutes and seconds.
+const DOUBTFUL_HOURS: i32 = 5;
+
+/// A time of day, one with an offset as in `20:15:00.000+01:00`, or the start of a period such as `14:00 - 16:00`.
 pub fn time(text: &str) -> Option<(Time, Option<Offset>)> {
+    let (text, is_iso) = text.strip_prefix('t').map_or((text, false), |rest| (rest, true));
+    if let Some(rest) = text.strip_suffix('z').or_else(|| text.strip_suffix("utc")) {
+        return Some((clock(rest)?, Some(Offset::UTC)));
+    }
+    let Some(at) = text.rfind(['+', '-']) else { return Some((clock(text)?, None)) };
+    let (first, rest) = text.split_at(at);
+    let colons = |text: &str| text.matches(':').count();
+    let is_offset =
+        is_iso || rest.starts_with('+') || colons(first) == 2 || (colons(rest) == 0 && rest.len() == 5);
+    match offset(rest).filter(|_| is_offset && colons(first) > 0) {
+        Some(offset) => Some((clock(first)?, Some(offset))),
+        None => Some((start_of_period(first, rest.strip_prefix('-')?)?, None)),
+    }
+}
+
+fn start_of_period(start: &str, end: &str) -> Option<Time> {
+    // `10-11` may be a part of a date.
+    let start = clock(start).filter(|_| start.trim().parse::<u8>().is_err())?;
+    let minutes = start.duration_until(clock(end)?).as_mins().rem_euclid(24 * 60);
+    (minutes < i64::from(DOUBTFUL_HOURS) * 60).then_some(start)
+}
+
+/// `20:15`, `20.15 Uhr`, `20h15`, `8:15 pm`, `8 p.m.`, `20:15:00.000`.
+fn clock(text: &str) -> Option<Time> {
     let text: String = text.replace("a.m.", "am").replace("p.m.", "pm").replace(' ', "");
-    let (text, offset) =
-        match (text.strip_suffix('z').or_else(|| text.strip_suffix("utc")), text.rfind(['+', '-'])) {
-            (Some(rest), _) => (rest, Some(Offset::UTC)),
-            (None, Some(at)) if text[..at].contains(':') => (&text[..at], Some(offset(&text[at..])?)),
-            _ => (text.as_str(), None),
-        };
     let digits = text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
     // Parts of a second.
     let clock = if digits.matches(':').count() == 2 { digits.split('.').next()? } else { digits };
@@ -51,10 +75,10 @@ pub fn time(text: &str) -> Option<(Time, Option<Offset>)> {
         "pm" if (1..=12).contains(&hour) => hour % 12 + 12,
         _ => return None,
     };
-    Some((Time::new(hour, minute, second, 0).ok()?, offset))
+    Time::new(hour, minute, second, 0).ok()
 }
 
-/// `+01:00`, `-0500`, `+01`. `14:00-16:00` is a period, and no zone is further west than -12.
+/// `+01:00`, `-0500`, `+01`. No zone is further west than -12.
 fn offset(text: &str) -> Option<Offset> {
     let digits = text[1..].replace(':', "");
     let number: i32 = digits.parse().ok()?;
@@ -71,8 +95,10 @@ const MINUTES: [&str; 9] = ["min", "mins", "minute", "minutes", "minuten", "minu
 const HOURS: [&str; 11] =
     ["h", "hr", "hrs", "hour", "hours", "std", "stunde", "stunden", "heure", "heures", "ore"];
 
-/// `112`, `112.0`, `112 min`, `1:52`, `1:52:00`, `1 h 52 min`.
+/// `112`, `112.0`, `112 min`, `1:52`, `1:51:47`, `ca. 1 h 52 min`. A minute that has begun counts.
 pub fn minutes(text: &str) -> Option<i32> {
+    let text =
+        ["ca.", "approx.", "~"].iter().find_map(|word| text.strip_prefix(word)).unwrap_or(text).trim_start();
     if let Some(number) = whole(text) {
         return number.try_into().ok();
     }
@@ -80,8 +106,14 @@ pub fn minutes(text: &str) -> Option<i32> {
         let minutes: i32 = minutes.parse().ok().filter(|minutes| (0..60).contains(minutes))?;
         hours.parse::<i32>().ok()?.checked_mul(60)?.checked_add(minutes)
     };
-    if let [hours, minutes] | [hours, minutes, "00"] = text.split(':').collect::<Vec<_>>().as_slice() {
-        return of_hours(hours, minutes);
+    if let [hours, minutes, seconds @ ..] = text.split(':').collect::<Vec<_>>().as_slice() {
+        let seconds: u8 = match seconds {
+            [] => 0,
+            [seconds] => seconds.parse().ok().filter(|seconds| *seconds < 60)?,
+            _ => return None,
+        };
+        let full = of_hours(hours, minutes).filter(|full| *full < DOUBTFUL_HOURS * 60)?;
+        return Some(full + i32::from(seconds > 0));
     }
     // The numbers, each with the unit after it.
     let mut parts: Vec<(String, String)> = Vec::new();
