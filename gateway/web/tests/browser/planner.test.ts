@@ -4,10 +4,11 @@ import type { BrowserContextOptions, Locator, Page } from 'playwright-core';
 
 import type { Cinema, Film, Show } from '../../src/api/types.ts';
 import { addDays, instantAt } from '../../src/staff/frame/days.ts';
-import { weekOf } from '../../src/staff/planner/week.ts';
+import { slotOf, weekOf } from '../../src/staff/planner/week.ts';
 import { get, here, list, post, put, until } from './api.ts';
 import { check } from './axe.ts';
 import { visitAs, workAt } from './browser.ts';
+import { now } from './clock.ts';
 import { dayIn, newCinema, newFilm, sell, unique } from './fixtures.ts';
 
 const ZONE = 'Europe/Berlin';
@@ -143,6 +144,7 @@ test('a week is planned by mouse and keyboard, and published once despite a coll
   await page.mouse.up();
   assert.equal(await dialog.getByLabel('Time', { exact: true }).inputValue(), '18:00');
   await dialog.getByLabel('Sat', { exact: true }).check();
+  await dialog.getByText(/^2 shows: Thursday.* – Saturday/).waitFor();
   await button(page, 'Add to the plan').click();
   await dialog.getByLabel('Length in minutes').and(page.locator('[aria-invalid=true]:focus')).fill('45');
   await check(page, 'the form of a show');
@@ -211,4 +213,41 @@ test('a show is moved with a finger, and canceled', async () => {
 
   for (const name of ['Remove', 'Change the plan', 'Publish 1 change', 'Publish now']) await button(page, name).click();
   await page.locator('.lane > .canceled').waitFor();
+});
+
+test('drafts become public together, and a show that has begun is canceled', async () => {
+  const { cinema, halls } = await newHouse(3);
+  const [film] = await known(await newFilm());
+  const start = now() + 600_000;
+  const day = slotOf(ZONE, start).day;
+  const { created } = await publish(cinema, {
+    create: ['draft', 'draft', 'private'].map((visibility, at) => ({
+      hall_id: halls[at],
+      movie_id: film.id,
+      starts_at: new Date(start).toISOString(),
+      visibility,
+    })),
+  });
+  const states = async () =>
+    (await Promise.all(created.map(id => get<Show>(`/v1/shows/${id}`)))).map(
+      show => `${show.visibility} ${show.status}`,
+    );
+  const page = await planner(cinema, day, 3);
+  for (const name of [/^Select 3 shows/, 'Make drafts public', 'Publish 2 changes', 'Publish now'])
+    await button(page, name).click();
+  await page.getByText('The programme is published.').waitFor();
+
+  // Pages take the time from responses.
+  await page.route('**/v1/**', async route => {
+    const response = await route.fetch();
+    await route.fulfill({ response, headers: { ...response.headers(), date: new Date(start + 60_000).toUTCString() } });
+  });
+  await page.goto(`/staff/shows?day=${day}`);
+  await block(page, /^\d.*Hall 1/).click();
+  await button(page, 'Cancel this show').click();
+  await page.getByLabel('Reason, for the customers').fill('The projector has failed');
+  await check(page, 'canceling a show that has begun');
+  await button(page, 'Cancel and refund now').click();
+  await page.locator('.lane > .canceled').waitFor();
+  assert.deepEqual(await states(), ['public canceled', 'public scheduled', 'private scheduled']);
 });

@@ -6,7 +6,7 @@ import { planner as text } from '../../text/planner.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { toast } from '../../ui/toast.tsx';
 import { NumberField, SelectField, TextField } from '../frame/fields.tsx';
-import { Form, invalid, useForm } from '../frame/form.tsx';
+import { Form, type FormState, invalid, useForm } from '../frame/form.tsx';
 import { addShows, type Desk, idsOf, modelOf } from './desk.ts';
 import { moved, repeated, withFilm } from './edits.ts';
 import type { PlannedFilm } from './facts.ts';
@@ -110,6 +110,10 @@ export function RepeatShows({ desk, items, onClose }: Props) {
   );
 }
 
+export const ReasonField = ({ form, hint }: { form: FormState<{ reason: string }>; hint: string }) => (
+  <TextField {...form.field('reason')} label={text.reason} hint={hint} required pattern=".*\S.*" maxLength={200} />
+);
+
 export function CancelShows({ desk, items, onClose }: Props) {
   const published = items.filter(({ state }) => state !== 'new');
   const sold = published.reduce((sum, { show }) => sum + (show?.availability.sold ?? 0), 0);
@@ -121,14 +125,7 @@ export function CancelShows({ desk, items, onClose }: Props) {
   return (
     <Dialog title={text.cancelShows(published.length)} onClose={onClose}>
       <Form form={form} submit={text.changePlan}>
-        <TextField
-          {...form.field('reason')}
-          label={text.reason}
-          hint={text.cancelMeans(sold)}
-          required
-          pattern=".*\S.*"
-          maxLength={200}
-        />
+        <ReasonField form={form} hint={text.cancelMeans(sold)} />
       </Form>
     </Dialog>
   );

@@ -14,6 +14,7 @@ export type Open =
   | { dialog: 'show'; item: Item; errors?: FieldError[] }
   | { dialog: 'move' | 'replace' | 'repeat' | 'cancel'; items: Item[] }
   | { dialog: 'hall'; show: Show; hall?: string }
+  | { dialog: 'cancel-begun'; show: Show }
   | { dialog: 'publish' };
 
 export interface Desk extends Setting {

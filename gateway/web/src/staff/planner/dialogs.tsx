@@ -5,8 +5,9 @@ import { planner as text } from '../../text/planner.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { MoveDialog } from '../seating/move-dialog.tsx';
 import { CancelShows, MoveShows, RepeatShows, ReplaceFilm } from './bulk-dialogs.tsx';
+import { CancelBegun } from './cancel-begun.tsx';
 import type { Desk, Open } from './desk.ts';
-import { rebased } from './plan.ts';
+import { rebased, without } from './plan.ts';
 import { PublishDialog } from './publish-dialog.tsx';
 import { ShowDialog } from './show-dialog.tsx';
 import { ShowForm } from './show-form.tsx';
@@ -36,6 +37,14 @@ export function Dialogs({ desk, programme, open }: { desk: Desk; programme: Prog
         onClose();
       };
       return <MoveDialog show={open.show} hallId={open.hall} onMoved={onMoved} onClose={onClose} />;
+    }
+    case 'cancel-begun': {
+      const onCanceled = (show: Show) => {
+        programme.put(show);
+        if (desk.store.plan[show.id]) desk.store.reset(without(desk.store.plan, [show.id]));
+        onClose();
+      };
+      return <CancelBegun show={open.show} onCanceled={onCanceled} onClose={onClose} />;
     }
     default: {
       const ForSelection = FOR_SELECTION[open.dialog];

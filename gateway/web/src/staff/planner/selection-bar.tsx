@@ -3,7 +3,7 @@
 import { planner as text } from '../../text/planner.ts';
 import { Button } from '../../ui/button.tsx';
 import { type Desk, idsOf, openOnes } from './desk.ts';
-import { type Item, without } from './plan.ts';
+import { changed, type Item, without } from './plan.ts';
 
 /** New shows are removed at once. Canceling a published one needs a reason. */
 export function removeShows(desk: Desk, items: Item[]): void {
@@ -16,6 +16,11 @@ export function SelectionBar({ desk }: { desk: Desk }) {
   const { selected, store } = desk;
   const items = openOnes(desk, selected);
   const edited = selected.filter(({ state }) => state === 'changed' || state === 'canceling');
+  const drafts = items.filter(({ facts }) => facts.visibility === 'draft');
+  const makePublic = () =>
+    store.change(changed(store.plan, drafts, ({ facts }) => ({ ...facts, visibility: 'public' })));
+  const show = selected.length === 1 ? selected[0]!.show : undefined;
+  const hasBegun = show?.status === 'scheduled' && Date.parse(show.starts_at) <= desk.now;
   const action = (label: string, onClick: () => void) => (
     <Button class="small" onClick={onClick}>
       {label}
@@ -28,6 +33,8 @@ export function SelectionBar({ desk }: { desk: Desk }) {
       {items.length > 0 && action(text.move, () => desk.open({ dialog: 'move', items }))}
       {items.length > 0 && action(text.replace, () => desk.open({ dialog: 'replace', items }))}
       {action(text.repeat, () => desk.open({ dialog: 'repeat', items: selected }))}
+      {drafts.length > 0 && action(text.makePublic, makePublic)}
+      {hasBegun && action(text.cancel, () => desk.open({ dialog: 'cancel-begun', show }))}
       {items.length > 0 && action(text.remove, () => removeShows(desk, items))}
       {edited.length > 0 && action(text.revert, () => store.change(without(store.plan, idsOf(edited))))}
       {selected.length < desk.visible.length && action(text.selectAll, () => desk.select(idsOf(desk.visible)))}

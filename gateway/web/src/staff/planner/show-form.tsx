@@ -15,7 +15,7 @@ import { addShows, type Desk, modelOf, NO_FILM } from './desk.ts';
 import { repeated } from './edits.ts';
 import { type Facts, freeAt, inHall, lengthOf, newFacts, type PlannedFilm } from './facts.ts';
 import { FilmChooser } from './films.tsx';
-import { showName, timeName } from './names.ts';
+import { dayName, showName, timeName } from './names.ts';
 import { changed, hasBookings, type Item } from './plan.ts';
 import { SaleRules, Times, Version } from './show-parts.tsx';
 import { PricesPart, usePrices } from './show-prices.tsx';
@@ -58,7 +58,9 @@ export function ShowForm({ desk, initial, item, errors, actions, onDone }: Props
   };
   const week = weekOf(slotOf(zone, facts.starts_at).day, desk.cinema.week_starts_on ?? 1);
   const withCopies = (one: Facts) => [one, ...repeated(desk, desk.items, [one], daysOf(repetition, week))];
-  const prices = usePrices(desk, withCopies(facts), item?.show);
+  const planned = withCopies(facts);
+  const days = planned.map(({ starts_at }) => slotOf(zone, starts_at).day).sort();
+  const prices = usePrices(desk, planned, item?.show);
 
   const form = useSubmit(async () => {
     if (!facts.film.id) throw invalid('movie_id', text.chooseFilm);
@@ -155,6 +157,11 @@ export function ShowForm({ desk, initial, item, errors, actions, onDone }: Props
         {sold > 0 && text.holdersAreNotified(sold)}
       </p>
       {!item && <Weekdays label={text.alsoOn} week={week} value={repetition} onChange={setRepetition} />}
+      {days.length > 1 && (
+        <p class="hint outlook">
+          {text.shows(days.length)}: {dayName(days[0]!)} – {dayName(days.at(-1)!)}
+        </p>
+      )}
       <SelectField
         label={text.visibility}
         name="visibility"
