@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import type { Page } from 'playwright-core';
 
 import type { CinemaDetails } from '../../src/api/types.ts';
-import { get, post } from './api.ts';
+import { get, post, until } from './api.ts';
 import { check } from './axe.ts';
 import { visitAs, workAt } from './browser.ts';
 import { newCinema, newShow } from './fixtures.ts';
@@ -85,4 +85,16 @@ longTest('on a tablet, the menu leads to the cinemas, and the search box to a gi
   await page.keyboard.press('Enter');
   await page.getByRole('link', { name: /^Gift card, 25,00/ }).click();
   await page.getByRole('rowheader', { name: /25,00/ }).waitFor();
+});
+
+test('a hall’s new name is not lost silently when only its seats are saved', async () => {
+  const hall = await post(`/v1/cinemas/${(await newCinema()).id}/halls`, { name: 'Blue', grid: { rows: 2, seats: 4 } });
+  const page = await visitAs('manager', `/staff/halls/${hall.id}`);
+  const mayLeave = () => page.evaluate(() => dispatchEvent(new Event('beforeunload', { cancelable: true })));
+  await page.getByLabel('Name', { exact: true }).fill('Green');
+  for (const name of ['Add a row', 'Save 12 seats']) await page.getByRole('button', { name }).click();
+  await page.getByText('The settings above are not saved yet.').waitFor();
+  assert.equal(await mayLeave(), false);
+  await page.getByRole('button', { name: 'Save the settings' }).click();
+  await until(mayLeave);
 });

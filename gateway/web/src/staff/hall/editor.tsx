@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 
 import type { SeatType } from '../../api/types.ts';
 import { halls as text } from '../../text/halls.ts';
@@ -6,6 +6,7 @@ import { ui } from '../../text/ui.ts';
 import { Button } from '../../ui/button.tsx';
 import { useSubmit } from '../../ui/hooks.ts';
 import { Note } from '../frame/note.tsx';
+import { useUnsaved } from '../frame/use-unsaved.ts';
 import { Actions } from './actions.tsx';
 import { Grid, type Mark } from './grid.tsx';
 import { useHistory } from './history.ts';
@@ -41,12 +42,7 @@ export function Editor({ initial, isNew, validate, onSave }: Props) {
     setSaved(plan);
   });
 
-  useEffect(() => {
-    if (plan === saved || isNew) return;
-    const warn = (event: BeforeUnloadEvent) => event.preventDefault();
-    addEventListener('beforeunload', warn);
-    return () => removeEventListener('beforeunload', warn);
-  }, [plan === saved]);
+  useUnsaved(plan !== saved && !isNew);
 
   return (
     <div class="editor seat-colours" style={pictures}>

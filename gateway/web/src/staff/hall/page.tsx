@@ -14,6 +14,7 @@ import { toast } from '../../ui/toast.tsx';
 import { Confirm, Form, ifMatch, useForm } from '../frame/form.tsx';
 import { mountStaff } from '../frame/staff-page.tsx';
 import { Loaded, PageHead } from '../frame/table.tsx';
+import { useUnsaved } from '../frame/use-unsaved.ts';
 import { AffectedShows } from '../seating/affected-shows.tsx';
 import { Editor } from './editor.tsx';
 import { bodyOf, type Counts, HallFields, PlacesFields, valuesOf } from './fields.tsx';
@@ -45,6 +46,7 @@ function Parts({ loaded }: { loaded: Hall }) {
     await patch(bodyOf(values));
     toast(text.saved);
   });
+  useUnsaved(form.isChanged);
   const reload = async () => {
     const theirs = await load();
     setHall(theirs);
@@ -52,7 +54,7 @@ function Parts({ loaded }: { loaded: Hall }) {
   };
   const saveRows = async (rows: HallRow[]) => {
     setLayout(await call('put', '/v1/halls/{id}/layout', { path, body: { rows }, headers: ifMatch(layout.version) }));
-    toast(text.saved);
+    toast(form.isChanged ? text.savedOnlySeats : text.saved);
   };
   const remove = async () => {
     await call('delete', '/v1/halls/{id}', { path });
@@ -111,6 +113,7 @@ function Parts({ loaded }: { loaded: Hall }) {
 
 function PlacesForm({ places, save }: { places: Places; save: (rows: HallRow[]) => Promise<void> }) {
   const form = useForm<Counts>(places, ({ places = 0, wheelchairs = 0 }) => save(rowsFor({ places, wheelchairs })));
+  useUnsaved(form.isChanged);
   return (
     <Form form={form} submit={staff.form.save} class="panel free">
       <PlacesFields form={form} />

@@ -1,6 +1,6 @@
 // The editor of a cinema's price card.
 
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 
 import { call } from '../../api/client.ts';
 import type { Cinema, PriceCard } from '../../api/types.ts';
@@ -11,6 +11,7 @@ import { ProblemPage } from '../../ui/problem.tsx';
 import { toast } from '../../ui/toast.tsx';
 import { Note } from '../frame/note.tsx';
 import { mountStaff } from '../frame/staff-page.tsx';
+import { useUnsaved } from '../frame/use-unsaved.ts';
 import { isPlanner } from '../frame/workplace.ts';
 import { cardOf, type Draft, draftOf, located, withoutUnused } from './draft.ts';
 import { List, Refused } from './inputs.tsx';
@@ -48,12 +49,7 @@ function Editor({ cinema: { id, currency, time_zone }, card, reload, onSaved }: 
   const saved = useMemo(() => draftOf(card), [card]);
   const [changed, setChanged] = useState<Draft>();
   const draft = changed ?? saved;
-  useEffect(() => {
-    if (!changed) return undefined;
-    const warn = (event: Event) => event.preventDefault();
-    addEventListener('beforeunload', warn);
-    return () => removeEventListener('beforeunload', warn);
-  }, [!changed]);
+  useUnsaved(!!changed);
 
   const { busy, problem, run, reset } = useSubmit(async () => {
     const [body, headers] = [withoutUnused(cardOf(draft, currency), card), { 'if-match': `"${card.version}"` }];

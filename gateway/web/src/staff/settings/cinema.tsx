@@ -9,6 +9,7 @@ import { bodyOf, CinemaFields, companyOptions, valuesOf } from '../cinemas/cinem
 import { CheckField, NumberField, SelectField } from '../frame/fields.tsx';
 import { Form, useForm } from '../frame/form.tsx';
 import { languageName, languageOptions } from '../frame/places.ts';
+import { useUnsaved } from '../frame/use-unsaved.ts';
 import { isOwner } from '../frame/workplace.ts';
 
 export type Patch = Partial<ReturnType<typeof bodyOf>> & Pick<Cinema, 'show_defaults'>;
@@ -28,6 +29,7 @@ export function CinemaForm({ cinema, save, onReload }: Props) {
     await save(Object.fromEntries(Object.entries(bodyOf(values)).filter(isChanged)));
     toast(text.savedCinema);
   });
+  useUnsaved(form.isChanged);
   return (
     <section class="panel">
       <h2>{text.cinema}</h2>
@@ -65,6 +67,7 @@ export function DefaultsForm({ cinema, save, onReload }: Props) {
     await save({ show_defaults: Object.fromEntries(stated) });
     toast(staff.form.saved);
   });
+  useUnsaved(form.isChanged);
   const field = <K extends keyof typeof initial>(name: K) => ({ ...form.field(name), name: `show_defaults.${name}` });
   const saleEnd = { min: -10_080, max: 1440, unit: text.minutes };
   return (

@@ -16,6 +16,7 @@ import { Form, ifMatch, invalid, useForm } from '../frame/form.tsx';
 import { allPages } from '../frame/lists.ts';
 import { mountOffice } from '../frame/staff-page.tsx';
 import { Loaded, PageHead } from '../frame/table.tsx';
+import { useUnsaved } from '../frame/use-unsaved.ts';
 
 type Shop = components['schemas']['Shop'];
 
@@ -87,6 +88,7 @@ function ShopForm({ loaded, load }: { loaded: Shop; load: () => Promise<Shop> })
     setShop(await call('put', '/v1/companies/{id}/shop', { path, body, headers: ifMatch(shop.version) }));
     toast(text.saved);
   });
+  useUnsaved(form.isChanged);
   const loadTheirs = async () => {
     const theirs = await load();
     setShop(theirs);

@@ -40,6 +40,7 @@ export const halls: typeof en = {
   undo: 'Rückgängig',
   redo: 'Wiederholen',
   save: seats => `${plural(seats, { one: '# Platz', other: '# Plätze' })} speichern`,
+  savedOnlySeats: 'Die Plätze sind gespeichert, die Einstellungen darüber noch nicht.',
   saved: 'Der Saal ist gespeichert.',
   plan: 'Plätze des Saals',
   rows: 'Reihen',

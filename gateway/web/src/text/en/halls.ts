@@ -42,6 +42,7 @@ export const halls = {
   undo: 'Undo',
   redo: 'Redo',
   save: (seats: number) => `Save ${plural(seats, { one: '# seat', other: '# seats' })}`,
+  savedOnlySeats: 'The seats are saved. The settings above are not saved yet.',
   saved: 'The hall is saved.',
   plan: 'Places of the hall',
   rows: 'Rows',
