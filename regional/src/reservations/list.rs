@@ -126,6 +126,7 @@ fn reservations(rows: &[Row], limit: i64) -> anyhow::Result<Page<ReservationView
 }
 
 pub(super) fn reservation(row: &Row) -> anyhow::Result<ReservationView> {
+    let show: serde_json::Value = row.get("show");
     let stored = Stored {
         id: id(row)?,
         reference: row.get("reference"),
@@ -137,7 +138,8 @@ pub(super) fn reservation(row: &Row) -> anyhow::Result<ReservationView> {
         updated_at: row.get("updated_at"),
         expires_at: row.get("expires_at"),
         rest: serde_json::from_str(row.get("rest"))?,
-        show: serde_json::from_value(row.get("show"))?,
+        time_zone: show["time_zone"].as_str().unwrap_or("UTC").to_owned(),
+        show: serde_json::from_value(show)?,
         currency: row.get::<_, &str>("currency").parse()?,
     };
     Ok(stored.into())

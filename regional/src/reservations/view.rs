@@ -326,9 +326,9 @@ pub struct StoredDetails {
     /// The amount due of a held reservation, if it is not the total.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     due: Option<i64>,
-    /// The local deadline, if it was kept for the counter.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pay_by: Option<String>,
+    /// Whether it was kept for payment at the counter.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    kept: bool,
     /// The reservations before and after an exchange.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     from: Option<ReservationId>,
@@ -352,7 +352,7 @@ impl StoredDetails {
             p: show.payments_of(&reservation).map(|payment| payment.id).collect(),
             t: reservation.tickets().map(|t| (t.id, name(t.seat), t.status)).collect(),
             w: reservation.waivers.to_vec(),
-            pay_by: pay_by_local(show, &reservation),
+            kept: reservation.pays_at_counter,
             from: show.trade_in(&reservation).map(|old| old.reservation),
             to: show.successor(&reservation),
             b: breakdown(show, &reservation),
@@ -387,6 +387,7 @@ pub struct Stored {
     pub expires_at: Timestamp,
     pub rest: StoredDetails,
     pub show: ShowBrief,
+    pub time_zone: String,
     pub currency: Currency,
 }
 
@@ -424,8 +425,8 @@ impl From<Stored> for ReservationView {
             updated_at: stored.updated_at,
             expires_at: stored.expires_at,
             expires_in_seconds: seconds_left(stored.status, stored.expires_at),
-            pay_at_counter: stored.rest.pay_by.is_some(),
-            pay_by_local: stored.rest.pay_by,
+            pay_at_counter: stored.rest.kept,
+            pay_by_local: stored.rest.kept.then(|| local_text(stored.expires_at, &stored.time_zone)),
             customer_id: stored.customer,
             customer: None,
             contact_email: None,

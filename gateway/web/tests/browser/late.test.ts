@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import { businessDay } from '../../src/ui/business-day.ts';
-import { until } from './api.ts';
+import { post, until } from './api.ts';
 import { check } from './axe.ts';
 import { giveName, seat, visit, visitAs, workAt } from './browser.ts';
 import { now } from './clock.ts';
@@ -50,6 +50,8 @@ test('a delay reaches the foyer, which fits every screen and outlasts a lost con
   await sell(show, 2);
   await screen.context().setOffline(false);
   await screen.getByText('158 free').waitFor();
+  // It would otherwise lead the home page, which other tests look at.
+  await post(`/v1/shows/${show}/cancel`, { reason: 'The test is over.' });
 });
 
 async function mail(address: string, subject: string): Promise<string> {
