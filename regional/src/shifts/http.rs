@@ -185,7 +185,7 @@ pub(super) async fn correct(
         (status = 200, description = "The closed shift", body = Shift),
         (status = 409, description = "`wrong-state`: the shift was closed with another amount",
          body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 503, description = "`report-rebuilding`", body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 503, description = "`report-rebuilding`, `basket-pending`", body = ProblemDetails, content_type = "application/problem+json"),
     )
 )]
 pub(super) async fn close(
@@ -202,6 +202,8 @@ pub(super) async fn close(
     let counted = minor("counted", body.counted, found.currency)?;
     let mut shift = Shift::of(cinema, found);
     if found.closing.is_none() {
+        // The cash of an interrupted basket may be in the drawer already.
+        app.hooks.settle_baskets(&app, cinema, found.cashier).await?;
         // The sum can take seconds, so it stands outside the decision, which other changes of the cinema repeat.
         let at = now()?.max(found.opened_at);
         catch_up::for_closing(&app, cinema, &(found.opened_at..at)).await?;
