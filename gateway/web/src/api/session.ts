@@ -74,13 +74,18 @@ export async function signOut(): Promise<void> {
 }
 
 /** A valid access token; undefined without a session. `rejected` is a token that the API has just refused. */
-export async function accessToken(rejected?: string): Promise<string | undefined> {
+export let accessToken = async (rejected?: string): Promise<string | undefined> => {
   if (!visitor.value) return undefined;
   if (token && token.text !== rejected && token.endsAt - performance.now() > MARGIN_MS) return token.text;
   refreshing ??= oneTabAtATime(() => refresh(rejected !== undefined)).finally(() => {
     refreshing = undefined;
   });
   return refreshing;
+};
+
+/** Makes all calls of this page use another source of tokens. The customers' build drops this function. */
+export function replaceSession(source: typeof accessToken): void {
+  accessToken = source;
 }
 
 /** Gets a new access token, after a change of what it says about the visitor. */

@@ -26,7 +26,7 @@ const TOPICS: Record<Topic, [kinds: string | undefined, isOffered: () => boolean
   all: [undefined, always],
   programme: ['show,movie,poster', always],
   sales: ['reservation,payment,ticket,gift_code,shift', always],
-  cinemas: ['cinema,hall,price_card,till,return_schedule', always],
+  cinemas: ['cinema,hall,price_card,till,return_schedule,device,pin', always],
   team: ['team,invitation,company', isOwner],
   accounts: ['user,session,policy,api_key,keys', isAdmin],
   platform: ['region,voter,platform', isAdmin],

@@ -11,6 +11,7 @@ const everybody = () => true;
 /** A section has the name of the first page that the visitor may use. Its pages are tabs. */
 const SECTIONS: Entry[][] = [
   [['/staff', pages.overview, everybody]],
+  [['/staff/till', pages.till, everybody]],
   [['/staff/door', pages.door, everybody]],
   [['/staff/shows', pages.shows, everybody]],
   [['/staff/films', pages.films, isManager]],
@@ -33,8 +34,10 @@ const SECTIONS: Entry[][] = [
   [['/staff/shop', pages.shop, isOwner]],
   [
     ['/staff/settings', pages.settings, isPlanner],
+    ['/staff/devices', pages.devices, isPlanner],
     ['/staff/cinemas', pages.cinemas, isManager],
     ['/staff/companies', pages.companies, isOwner],
+    ['/staff/pin', pages.pin, everybody],
   ],
 ];
 

@@ -64,7 +64,7 @@ function mountFramed(title: string, { wide = false }: Options, content: Content)
   ));
 }
 
-function ForStaff({ title, children }: { title: string; children: ComponentChildren }) {
+export function ForStaff({ title, children }: { title: string; children: ComponentChildren }) {
   if (isStaff(useStore(visitor))) return <>{children}</>;
   return (
     <section class="empty">

@@ -68,6 +68,7 @@ function TillForm({ cinema, cash, onChange }: { cinema: string; cash: CashMode; 
         {...form.field('cash')}
         options={Object.entries(books.cashModes)}
       />
+      <p class="notice">{text.notCertified}</p>
     </Form>
   );
 }

@@ -42,6 +42,7 @@ export const audit: typeof en = {
   actions: {
     'cinema.create': 'hat das Kino {cinema} angelegt',
     'cinema.update': 'hat die Angaben zu {cinema} geändert',
+    'cinema.mark_item': 'hat geändert, was in {cinema} ausverkauft ist',
     'till.update': 'hat den Umgang mit Bargeld in {cinema} geändert',
     'price_card.update': 'hat die Preise von {cinema} geändert',
     'hall.create': 'hat den Saal „{name}“ angelegt',
@@ -85,6 +86,7 @@ export const audit: typeof en = {
     'reservation.keep': 'hat {booking} zur Zahlung an der Kasse reserviert',
     'reservation.hand_out': 'hat Speisen und Getränke von {booking} ausgegeben',
     'reservation.import': 'hat {booking} für {show} aus einem anderen System übernommen',
+    'payment.terminal': 'hat {amount} am Kartenterminal für {booking} angenommen',
     'payment.cash': 'hat {amount} in bar für {booking} angenommen',
     'payment.refund': 'hat {amount} von {booking} erstattet',
     'payment.refund_manually': 'hat eine manuelle Erstattung von {amount} für {booking} erfasst',

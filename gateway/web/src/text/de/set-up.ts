@@ -82,6 +82,8 @@ export const setUp: typeof en = {
 
   till: 'Kasse',
   tillHint: 'Mit Schichten zählt jeder die Kasse zu Beginn und am Ende.',
+  notCertified:
+    'Marquee ist kein zertifiziertes Kassensystem. Deutschland, Frankreich und Italien verlangen eines: Fragen Sie Ihre Steuerberatung, bevor Sie dort an der Kasse Geld annehmen.',
   saveTill: 'Kasse speichern',
   payments: 'Kartenzahlungen',
   simulated:

@@ -7,6 +7,7 @@ export const staff: typeof en = {
   sections: 'Bereiche',
   pages: {
     overview: 'Übersicht',
+    till: 'Kasse',
     door: 'Einlass',
     shows: 'Programm',
     films: 'Filme',
@@ -25,6 +26,8 @@ export const staff: typeof en = {
     shop: 'Shop',
     settings: 'Einstellungen',
     cinemas: 'Kinos',
+    devices: 'Geräte',
+    pin: 'Meine PIN',
     companies: 'Unternehmen',
   },
   form: {

@@ -42,6 +42,7 @@ export const audit = {
   actions: {
     'cinema.create': 'added the cinema {cinema}',
     'cinema.update': 'changed the details of {cinema}',
+    'cinema.mark_item': 'changed what is sold out in {cinema}',
     'till.update': 'changed how {cinema} handles cash',
     'price_card.update': 'changed the prices of {cinema}',
     'hall.create': 'added the hall “{name}”',
@@ -85,6 +86,7 @@ export const audit = {
     'reservation.keep': 'kept {booking} for payment at the counter',
     'reservation.hand_out': 'handed out the food and drink of {booking}',
     'reservation.import': 'imported {booking} for {show} from another system',
+    'payment.terminal': 'took {amount} on the card terminal for {booking}',
     'payment.cash': 'took {amount} in cash for {booking}',
     'payment.refund': 'refunded {amount} of {booking}',
     'payment.refund_manually': 'recorded a refund by hand of {amount} for {booking}',

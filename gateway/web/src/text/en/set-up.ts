@@ -77,6 +77,8 @@ export const setUp = {
 
   till: 'Till',
   tillHint: 'With shifts, each cashier counts the drawer at the start and at the end.',
+  notCertified:
+    'Marquee is not a certified till. Germany, France and Italy require one: ask your tax adviser before you take money at the counter there.',
   saveTill: 'Save the till',
   payments: 'Card payments',
   simulated:

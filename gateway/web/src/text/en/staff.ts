@@ -8,6 +8,7 @@ export const staff = {
   sections: 'Sections',
   pages: {
     overview: 'Overview',
+    till: 'Till',
     door: 'Door',
     shows: 'Programme',
     films: 'Films',
@@ -26,6 +27,8 @@ export const staff = {
     shop: 'Shop',
     settings: 'Settings',
     cinemas: 'Cinemas',
+    devices: 'Devices',
+    pin: 'My PIN',
     companies: 'Companies',
   },
   form: {
