@@ -6,11 +6,21 @@ use types::{PaymentId, RefundId};
 use crate::money::BackState;
 use crate::{Booking, Charge, Fault, Ledger, Money};
 
+/// The nearest multiple of the smallest coin; a half goes up.
+pub(crate) fn in_coins(value: i64, coin: i64) -> i64 {
+    let odd = value.rem_euclid(coin);
+    value.saturating_sub(odd).saturating_add(if 2 * odd >= coin { coin } else { 0 })
+}
+
 impl Charge {
-    /// The nearest multiple of the smallest coin; a half goes up.
-    fn in_coins(&self, value: i64) -> i64 {
-        let odd = value.rem_euclid(self.coin);
-        value.saturating_sub(odd).saturating_add(if 2 * odd >= self.coin { self.coin } else { 0 })
+    /// Whether staff take and return the money.
+    pub fn is_at_counter(&self) -> bool {
+        matches!(self.method, Method::Cash | Method::Terminal)
+    }
+
+    /// What this value adds to the rounded cash of its sale.
+    pub(crate) fn in_coins(&self, value: i64) -> i64 {
+        in_coins(value.saturating_add(self.carry), self.coin).saturating_sub(in_coins(self.carry, self.coin))
     }
 
     /// What the cinema has gained by rounding manual refunds to coins.
@@ -53,10 +63,7 @@ impl Ledger {
 
     pub(crate) fn cash_owed(&mut self, refund: RefundId) {
         let open = self.backs.get(&refund).filter(|back| back.state == BackState::Open);
-        if open
-            .and_then(|back| self.charges.get(&back.payment))
-            .is_some_and(|paid| paid.method == Method::Cash)
-        {
+        if open.and_then(|back| self.charges.get(&back.payment)).is_some_and(Charge::is_at_counter) {
             self.settled(refund, BackState::Failed);
         } else {
             self.wrong(

@@ -9,15 +9,18 @@ use types::{GiftCodeId, PaymentId, RedemptionId, RefundId};
 #[derive(Default)]
 pub(super) struct BookLedger {
     left: BTreeMap<GiftCodeId, i64>,
-    issued: BTreeMap<GiftCodeId, Worth>,
+    pub issued: BTreeMap<GiftCodeId, Worth>,
     /// The cards of other systems, by their numbers.
     imported: BTreeMap<CodeDigest, GiftCodeId>,
     blocked: BTreeSet<GiftCodeId>,
     /// For a payment that was taken, the card and the amount that was not put back.
-    payments: BTreeMap<PaymentId, Option<(GiftCodeId, i64)>>,
+    pub payments: BTreeMap<PaymentId, Option<(GiftCodeId, i64)>>,
+    /// The debits and uses as they were made.
+    pub taken: BTreeMap<PaymentId, (GiftCodeId, i64)>,
+    pub redeemed: BTreeMap<RedemptionId, GiftCodeId>,
     refunds: BTreeSet<RefundId>,
     /// The voucher, until the use is released.
-    uses: BTreeMap<RedemptionId, Option<GiftCodeId>>,
+    pub uses: BTreeMap<RedemptionId, Option<GiftCodeId>>,
     /// The most uses that a voucher has after its last day, and their end.
     extensions: BTreeMap<GiftCodeId, (i64, Timestamp)>,
     /// The redemptions that took such a use.
@@ -56,6 +59,7 @@ impl BookLedger {
                     && self.change(id, amount.amount.saturating_neg())
             }
             BookEvent::Taken { payment, card, amount } => {
+                self.taken.insert(payment, (card, amount));
                 self.payments.insert(payment, Some((card, amount))).is_none()
                     && matches!(self.issued.get(&card), Some(Worth::GiftCard { .. }))
                     && self.spend(card, amount)
@@ -69,6 +73,7 @@ impl BookLedger {
                 _ => false,
             },
             BookEvent::Redeemed { redemption, voucher } => {
+                self.redeemed.insert(redemption, voucher);
                 self.uses.insert(redemption, Some(voucher)).is_none()
                     && self.spend(voucher, 1)
                     && self.is_in_time(redemption, voucher, at)

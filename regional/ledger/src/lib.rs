@@ -5,8 +5,10 @@
 //! Invariant: it shares no code with [`show::Show::apply`] or [`show::decide`], so that a defect there cannot hide itself.
 //! No journal makes it panic: it reports what is impossible, and reads on.
 
+mod baskets;
 mod cash;
 mod comparison;
+mod counter;
 mod gift_codes;
 mod lines;
 mod money;
@@ -49,6 +51,8 @@ pub enum Fault {
     StartedTwice,
     /// A ticket was never sold, or admitted twice.
     Ticket,
+    /// A step of a basket is repeated or out of order, or a held part changes.
+    Basket,
 }
 
 /// Reads a journal entry by entry.
@@ -58,6 +62,10 @@ pub struct Ledger {
     hall: std::ops::Range<u32>,
     canceled: bool,
     is_draft: bool,
+    /// The journal of a business day, whose orders have no seats.
+    is_day: bool,
+    baskets: baskets::Baskets,
+    counter: counter::Counter,
     orders: orders::Orders,
     holders: BTreeMap<u32, Holder>,
     bookings: BTreeMap<ReservationId, Booking>,
@@ -107,7 +115,8 @@ impl Ledger {
             let changes = self.changes(group);
             for event in &group.events {
                 self.order_event(event);
-                self.event(event, group.at);
+                self.leaves_held_parts_alone(event);
+                self.event(event, group);
             }
             if group.events.iter().any(|event| matches!(event, Event::HallChanged(_))) {
                 self.nobody_stays_behind();
@@ -131,7 +140,7 @@ impl Ledger {
         self.found.push((rule, detail.into()));
     }
 
-    fn event(&mut self, event: &Event, at: Timestamp) {
+    fn event(&mut self, event: &Event, record: &CommandRecord) {
         match event {
             Event::Led { .. }
             | Event::Rescheduled { .. }
@@ -152,9 +161,12 @@ impl Ledger {
             Event::Credited { .. } => {}
             Event::Created(facts) => {
                 self.enter_hall(&facts.rows);
+                self.is_day = facts.show.is_day();
+                self.counter.quota = facts.details.counter_quota.map(usize::from);
                 self.is_draft = facts.details.visibility == show::Visibility::Draft;
             }
             Event::DetailsChanged(change) => {
+                self.counter.quota = change.details.counter_quota.map(usize::from);
                 self.is_draft = change.details.visibility == show::Visibility::Draft;
                 if self.is_draft {
                     self.nothing_sold("becomes a draft");
@@ -171,7 +183,7 @@ impl Ledger {
             Event::Reseated { reservation, moves, .. } => self.reseated(*reservation, moves),
             Event::SeatsMoved { reservation, moves, .. } => self.seats_moved(*reservation, moves),
             Event::ConfirmationRequested { reservation, .. } => self.live(*reservation, "is confirmed"),
-            Event::KeptForCounter { reservation, .. } => self.live(*reservation, "is kept for the counter"),
+            Event::KeptForCounter { reservation, .. } => self.kept_for_counter(*reservation),
             Event::Extended { reservation, .. } => self.live(*reservation, "is extended"),
             Event::Lapsed { reservation } => self.lapsed(*reservation),
             Event::Retaken { reservation } => self.retaken(*reservation),
@@ -213,13 +225,14 @@ impl Ledger {
             }
 
             Event::Book(event) => {
-                if !self.gift_codes.book_event(event, at) {
+                if !self.gift_codes.book_event(event, record.at) {
                     self.wrong(Fault::Payment, format!("repeated, or not covered: {event:?}"));
                 }
             }
             Event::Voucher(event) => self.voucher(event),
+            Event::Basket(event) => self.basket(event, record),
 
-            Event::RecordsOpened { .. } | Event::Basket(_) => {}
+            Event::RecordsOpened { .. } => {}
             Event::Stored(store) => self.stored(store),
         }
     }

@@ -46,7 +46,9 @@ pub struct Charge {
     pub transferred: i64,
     /// The smallest cash amount under the terms of the reservation.
     pub(crate) coin: i64,
-    /// The manual refunds and the refunds of cash that were not reversed, oldest first.
+    /// The cash of the earlier parts of its basket, less whole coins.
+    pub(crate) carry: i64,
+    /// The manual refunds and the refunds at the counter that were not reversed, oldest first.
     pub(crate) handouts: Vec<Handout>,
 }
 
@@ -145,6 +147,7 @@ impl Ledger {
             refunded_again: 0,
             transferred: 0,
             coin: coin.unwrap_or(1).max(1).into(),
+            carry: 0,
             handouts: Vec::new(),
         };
         if self.charges.insert(payment, charge).is_some() {
@@ -311,8 +314,8 @@ impl Ledger {
         let Some(charge) = self.charges.get_mut(&payment) else {
             return self.wrong(Fault::Payment, format!("{refund} refunds {payment}, which does not exist"));
         };
-        if charge.method == Method::Cash {
-            let cash = Some(charge.cash_for(amount));
+        if charge.is_at_counter() {
+            let cash = (charge.method == Method::Cash).then(|| charge.cash_for(amount));
             charge.handouts.push(Handout { amount, cash, refund: Some(refund) });
         }
         charge.back = charge.back.saturating_add(amount);

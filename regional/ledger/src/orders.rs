@@ -12,14 +12,16 @@ use crate::{Fault, Ledger};
 
 #[derive(Default)]
 pub(super) struct Orders {
-    terms: Arc<Terms>,
+    pub terms: Arc<Terms>,
     pub placed: BTreeMap<ReservationId, Placed>,
 }
 
 pub(super) struct Placed {
     pub terms: Arc<Terms>,
     channel: SalesChannel,
-    items: Vec<OrderedItem>,
+    pub items: Vec<OrderedItem>,
+    /// It never had seats, so its items do not end with them.
+    is_food: bool,
     is_handed_out: bool,
     /// How often the non-refundable fees per ticket and per order were kept.
     kept_fees: (i128, i128),
@@ -59,7 +61,7 @@ impl Placed {
         for &(seat, price) in seats {
             add(LineId::Ticket { seat }, 1, price, Rate(terms.ticket_tax_ppm, &terms.ticket_taxes));
         }
-        for ordered in self.items.iter().filter(|_| self.is_handed_out || !seats.is_empty()) {
+        for ordered in self.items.iter().filter(|_| self.is_food || self.is_handed_out || !seats.is_empty()) {
             if let Some(item) = terms.item(&ordered.code) {
                 let line = LineId::Item { code: item.code.clone() };
                 add(line, ordered.quantity.into(), item.price.amount, Rate(item.tax_ppm, &item.taxes));
@@ -128,6 +130,7 @@ impl Ledger {
                     terms: self.orders.terms.clone(),
                     channel: SalesChannel::of(*customer, *origin),
                     items: Vec::new(),
+                    is_food: self.is_day,
                     is_handed_out: false,
                     kept_fees: (0, 0),
                     refunded_by_staff: 0,

@@ -50,7 +50,7 @@ impl Ledger {
         if self.canceled {
             self.wrong(Fault::SeatTwice, format!("{id} reserves seats of a canceled show"));
         }
-        if self.is_draft {
+        if self.is_draft && !self.is_day {
             self.wrong(Fault::Fold, format!("{id} reserves seats of a draft"));
         }
         if self.bookings.insert(id, Booking::new()).is_some() {

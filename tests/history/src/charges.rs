@@ -1,13 +1,13 @@
 //! Checks S5: every captured amount is for one paid reservation, or was refunded or is owed. Compares the provider's
 //! charges with the journals, at a time when no payment or refund is open. A book of gift cards and the old show of an
-//! exchange are checked like the provider.
+//! exchange are checked like the provider, and baskets against their days.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use ledger::{Ledger, Money, Pays};
+use show::Event;
 use show::book::BookEvent;
 use show::exchange::Share;
-use show::{Event, Method};
 use types::{PaymentId, RefundId, ShowId};
 
 use super::{Charge, ProviderRecords, ProviderRefund};
@@ -42,6 +42,7 @@ pub fn compare(records: [&ProviderRecords; 2], ledgers: &BTreeMap<ShowId, Ledger
             wrong.push((refund.charge.show(), format!("{} was refunded twice", refund.id)));
         }
     }
+    let of_baskets: BTreeSet<PaymentId> = ledgers.values().flat_map(Ledger::debits_of_baskets).collect();
     let mut captured: BTreeSet<PaymentId> = BTreeSet::new();
     for charge in records.iter().flat_map(|records| &records.charges).filter(|charge| charge.captured) {
         let show = charge.id.show();
@@ -54,7 +55,9 @@ pub fn compare(records: [&ProviderRecords; 2], ledgers: &BTreeMap<ShowId, Ledger
         }
         let paid = ledgers.get(&show).and_then(|ledger| ledger.charges().get(&charge.id));
         let Some(paid) = paid else {
-            wrong.push((show, format!("{} was captured, but is in no journal", charge.id)));
+            if !of_baskets.contains(&charge.id) {
+                wrong.push((show, format!("{} was captured, but is in no journal", charge.id)));
+            }
             continue;
         };
         if paid.amount != charge.amount {
@@ -69,12 +72,15 @@ pub fn compare(records: [&ProviderRecords; 2], ledgers: &BTreeMap<ShowId, Ledger
         }
     }
     for (show, ledger) in ledgers {
+        let days = ledger.days().into_iter().filter_map(|day| Some((day, ledgers.get(&day)?)));
+        let undecided = days.flat_map(|(id, day)| ledger.undecided_parts(id, day));
+        wrong.extend(undecided.chain(ledger.unfollowed_decisions(ledgers)).map(|why| (*show, why)));
         let mut paid_for = BTreeMap::new();
         for (id, paid) in ledger.charges() {
             if paid.money == Money::Open {
                 wrong.push((*show, format!("{id} is still open")));
             }
-            let by_provider = paid.method != Method::Cash && paid.amount > 0;
+            let by_provider = !paid.is_at_counter() && paid.amount > 0;
             if by_provider && paid.money == Money::Taken && !captured.contains(id) {
                 wrong.push((*show, format!("{id} is journaled as captured, but was not")));
             }

@@ -317,7 +317,7 @@ impl Checker<'_> {
 fn invariant(fault: Fault) -> &'static str {
     match fault {
         Fault::SeatTwice | Fault::Ticket | Fault::Fold => "S1",
-        Fault::Payment => "S5",
+        Fault::Payment | Fault::Basket => "S5",
         Fault::KeyTwice | Fault::ReservedTwice | Fault::StartedTwice => "S7",
     }
 }
