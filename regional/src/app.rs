@@ -94,6 +94,14 @@ pub trait Hooks: Send + Sync {
     /// Runs after the cancellation is committed, and does not delay the response.
     fn show_canceled(&self, app: &App, show: ShowId);
 
+    /// Fails while a sale of this cashier may still move money.
+    async fn settle_baskets(
+        &self,
+        app: &App,
+        cinema: common::CinemaId,
+        cashier: common::UserId,
+    ) -> Result<(), Problem>;
+
     /// Runs when the reconciler has settled the payments of a show.
     async fn show_reconciled(&self, app: &App, show: ShowId) -> Result<(), LeaderError>;
 }

@@ -104,6 +104,15 @@ impl Hooks for FeatureHooks {
         tokio::spawn(payments::cancel_remaining(app.clone(), show));
     }
 
+    async fn settle_baskets(
+        &self,
+        app: &App,
+        cinema: common::CinemaId,
+        cashier: common::UserId,
+    ) -> Result<(), Problem> {
+        crate::baskets::settle_of(app, cinema, cashier).await
+    }
+
     async fn show_reconciled(&self, app: &App, show: ShowId) -> Result<(), LeaderError> {
         crate::baskets::reconcile(app, show, common::clock::now()).await;
         gift_codes::return_vouchers(app, show).await

@@ -106,6 +106,8 @@ fn date_at(cinema: &Cinema, at: Timestamp) -> Date {
 pub enum Selection {
     None,
     One(BasketId),
+    /// Of this cashier.
+    Unfinished(common::UserId),
     /// Sold baskets, from this number downwards.
     Sold {
         last: usize,
@@ -142,6 +144,10 @@ impl Call for DayCall {
             let ids = match self.selection {
                 Selection::None => Vec::new(),
                 Selection::One(id) => vec![id],
+                Selection::Unfinished(cashier) => {
+                    let open = all.unfinished().filter_map(|basket| basket.intent.as_ref());
+                    open.filter(|intent| intent.cashier == cashier).map(|intent| intent.id).collect()
+                }
                 Selection::Sold { last, limit } => {
                     all.sold.iter().take(last).rev().take(limit).copied().collect()
                 }

@@ -21,7 +21,7 @@ use common::authz::Permission;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-pub use self::sale::reconcile;
+pub use self::sale::{reconcile, settle_of};
 use crate::app::App;
 use crate::feature::Feature;
 use crate::forward::route;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use common::{BasketId, GiftCodeId, Problem, ShowId, clock};
+use common::{BasketId, CinemaId, GiftCodeId, Problem, ShowId, UserId, clock};
 use engine::leaders::LeaderError;
 use futures::StreamExt;
 use http::StatusCode;
@@ -59,7 +59,7 @@ pub async fn sell(
     if basket.intent.as_ref().is_some_and(|intent| intent.request != key) {
         return Err(Refusal::KeyReused.into());
     }
-    settle(app, cashier, &mut basket).await?;
+    settle(app, cashier.address_text(), &mut basket).await?;
     let Some(intent) = basket.intent.as_ref().filter(|_| basket.status == Status::Committed) else {
         let abandoned = || Problem::conflict("basket-not-sold", "the sale was abandoned, or took too long");
         return Err(basket.failure.map_or_else(abandoned, |failure| problem(app, failure)));
@@ -80,7 +80,7 @@ pub async fn abandon(app: &App, cashier: &Cashier, day: &Day, id: BasketId) -> R
         return Ok(Basket::refused(id, clock::now()));
     }
     let mut basket = decide(app, id, BasketCommand::Abort { basket: id, failure: None }).await?;
-    settle(app, cashier, &mut basket).await?;
+    settle(app, cashier.address_text(), &mut basket).await?;
     Ok(basket)
 }
 
@@ -137,8 +137,8 @@ pub(super) async fn decide(app: &App, id: BasketId, command: BasketCommand) -> R
 }
 
 /// Succeeds if the cashier can be told the outcome. The reconciler may still have to release an aborted basket.
-async fn settle(app: &App, cashier: &Cashier, basket: &mut Basket) -> Result<(), Problem> {
-    drive(app, basket, cashier.address_text(), clock::now).await;
+async fn settle(app: &App, from: Option<String>, basket: &mut Basket) -> Result<(), Problem> {
+    drive(app, basket, from, clock::now).await;
     if basket.is_finished || basket.status == Status::Aborted {
         return Ok(());
     }
@@ -147,9 +147,13 @@ async fn settle(app: &App, cashier: &Cashier, basket: &mut Basket) -> Result<(),
 
 /// Makes as many steps as are possible now.
 async fn drive(app: &App, basket: &mut Basket, from: Option<String>, now: impl Fn() -> Timestamp) {
-    let (id, mut run) = (basket.id, Run::default());
+    let (id, mut run, mut silent) = (basket.id, Run::default(), Vec::new());
     while let Some(step) = run.next(basket, now()) {
-        let is_own = step.journal == id.show();
+        let (journal, is_own) = (step.journal, step.journal == id.show());
+        if silent.contains(&journal) {
+            run.skip();
+            continue;
+        }
         let executed = match (Execute { step, basket: Some(id), from: from.clone() }).send(app).await {
             Ok(executed) => executed,
             // A journal that is gone holds nothing.
@@ -158,7 +162,14 @@ async fn drive(app: &App, basket: &mut Basket, from: Option<String>, now: impl F
             {
                 Executed::default()
             }
-            Err(why) => return tracing::warn!(basket = %id, %why, "cannot continue a basket now, will retry"),
+            Err(why) => {
+                tracing::warn!(basket = %id, %journal, %why, "cannot continue a basket now, will retry");
+                if basket.status == Status::Begun {
+                    return;
+                }
+                silent.push(journal);
+                continue;
+            }
         };
         if let Some(failure) = executed.failure.as_ref().filter(|_| basket.status != Status::Begun) {
             tracing::error!(basket = %id, why = failure.detail, "a journal refuses a decided basket");
@@ -191,6 +202,20 @@ async fn further_codes(
         codes.push(code);
     }
     Ok(codes)
+}
+
+/// Ends a cashier's open baskets before their shift is closed, because the cash for them is in the drawer.
+pub async fn settle_of(app: &App, cinema: CinemaId, cashier: UserId) -> Result<(), Problem> {
+    if app.view.version() < show::versions::BASKETS {
+        return Ok(());
+    }
+    let day = Day::today(app, cinema).await?;
+    if app.view.show(day.id()).is_some() {
+        for mut basket in day.read(app, Selection::Unfinished(cashier)).await?.baskets {
+            settle(app, None, &mut basket).await?;
+        }
+    }
+    Ok(())
 }
 
 /// The reconciler's step for a journal that it has looked at: continues the baskets that their requests have left.

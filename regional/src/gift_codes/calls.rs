@@ -46,6 +46,8 @@ pub struct BookReply {
     pub cinema: Option<CinemaId>,
     /// Whether the refund is put back, or the use of the voucher is taken.
     pub is_granted: bool,
+    /// How a card that was found by its id was paid, if a basket sold it.
+    pub tender: Option<show::baskets::Tender>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub unmarked_cards: Vec<u32>,
 }
@@ -89,7 +91,13 @@ impl Call for BookCall {
             }
         };
         let reply = handle.read(|state| {
-            Some(BookReply { cinema: Some(state.plan.facts.cinema), ..self.reply(state.book.as_deref()?) })
+            let tender =
+                if let Self::FindById(id) = self { state.baskets().cards.get(id).copied() } else { None };
+            Some(BookReply {
+                cinema: Some(state.plan.facts.cinema),
+                tender,
+                ..self.reply(state.book.as_deref()?)
+            })
         });
         reply.ok_or(LeaderError::NoShow)
     }

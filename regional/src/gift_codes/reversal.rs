@@ -24,7 +24,7 @@ use crate::shifts::check_cash;
     params(("id" = GiftCodeId, Path)),
     responses(
         (status = 200, description = "The empty card", body = GiftCodeView),
-        (status = 409, description = "`no-open-shift`. `wrong-state`: the card was used or imported, or it is a voucher",
+        (status = 409, description = "`no-open-shift`. `wrong-state`: the card was used, imported or paid in two ways, or it is a voucher",
          body = ProblemDetails, content_type = "application/problem+json"),
     )
 )]
@@ -42,7 +42,16 @@ pub(super) async fn reverse(
     };
     let (card, cinema) =
         found.codes.first().zip(found.cinema).ok_or_else(|| Problem::not_found("gift code"))?;
-    if let Some(BookEvent::SaleReversed { paid_with: PaidWith::Cash, .. }) = card.reversal() {
+    if let Some(BookEvent::SaleReversed { paid_with, .. }) = card.reversal()
+        && (paid_with == PaidWith::Cash || found.tender.is_some())
+    {
+        // This response could not tell the caller how much to hand out.
+        if found.tender.is_some_and(|tender| tender.amounts().count() > 1) {
+            return Err(Problem::conflict(
+                "wrong-state",
+                "cash and a card paid for it; refund it at the till",
+            ));
+        }
         check_cash(&app, cinema, by, CashFlow::Out).await?;
     }
     let from = origin.address.map(|address| address.to_string());

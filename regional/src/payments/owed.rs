@@ -46,7 +46,7 @@ pub struct OwedMoney {
     /// How the customer paid.
     method: Option<Method>,
     amount: Money,
-    /// `cash_not_collected`, or why the provider did not refund it.
+    /// `cash_not_collected`, `terminal_refund_due`, or why the provider did not refund it.
     reason: Option<String>,
     /// When the payment started.
     created_at: Timestamp,

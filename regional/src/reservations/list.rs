@@ -23,7 +23,7 @@ fn select(is_search: bool) -> String {
           WHERE (item.customer = $1 OR ($10::uuid[] IS NOT NULL AND item.customer = ANY($10))
                  OR ($2::text[] IS NULL AND item.seller = $1)
                  OR ($2 IS NOT NULL AND {is_search} AND (s.home = ANY($2) OR s.cinema_id = ANY($9))))
-            AND ($3::text IS NULL OR item.reference = $3) AND NOT is_business_day(s.hall_id)"
+            AND ($3::text IS NULL OR item.reference = $3)"
     )
 }
 

@@ -60,6 +60,7 @@ const takings = (more: Partial<ShowTakings>) =>
     tickets: 2,
     cash: money(3000),
     card: money(0),
+    terminal: money(0),
     online: money(0),
     refunded: money(1000),
     total: money(2000),

@@ -46,6 +46,8 @@ pub enum BasketCommand {
         basket: BasketId,
         part: Part,
     },
+    /// Returns what a book has debited for an aborted basket, or stops a debit that is still on its way.
+    UndoDebit(types::PaymentId),
     IssueCard {
         card: NewCard,
         currency: Currency,
@@ -60,6 +62,7 @@ pub(crate) fn decide(
 ) -> Result<Vec<Event>, Refusal> {
     match command {
         BasketCommand::IssueCard { card, currency } => parts::issue_card(show, card, *currency),
+        BasketCommand::UndoDebit(payment) => parts::undo_debit(show, *payment),
         _ if show.book.is_some() => Err(Refusal::WrongState("this id does not belong to a show")),
         BasketCommand::Hold { basket, part } => parts::hold(show, *basket, part, by, now),
         BasketCommand::Sell { basket, part, coin } => parts::sell(show, *basket, part, *coin, now),

@@ -1,13 +1,13 @@
 //! Decides the hold, the sale and the release of a basket's parts, each in its own journal.
 
 use jiff::Timestamp;
-use types::{BasketId, Currency, UserId};
+use types::{BasketId, Currency, PaymentId, RefundId, ShowBound, UserId};
 
 use super::appraisal::{appraise, seats_of, take_off};
 use super::events::BasketEvent;
 use super::intent::{Goods, NewCard, Part, Share, Use};
 use super::state::PartStatus;
-use crate::book::BookEvent;
+use crate::book::{BookEvent, Debit};
 use crate::life_cycle::scheduled;
 use crate::payments::{coin_of, new_tickets};
 use crate::vouchers::VoucherEvent;
@@ -91,6 +91,19 @@ pub(super) fn release(show: &Show, basket: BasketId, part: &Part) -> Result<Vec<
         }
         Some(PartStatus::Held) | None => Ok(vec![released]),
     }
+}
+
+/// Unlike a refund, it also returns the money to a card that was blocked since: no order could owe it.
+pub(super) fn undo_debit(show: &Show, payment: PaymentId) -> Result<Vec<Event>, Refusal> {
+    let event = match show.book.as_ref().ok_or(Refusal::WrongState("a show is no book"))?.debits.get(&payment)
+    {
+        None => BookEvent::Voided { payment, declined: false },
+        Some(&Debit::Taken { amount, put_back: 0, .. }) => {
+            BookEvent::PutBack { refund: RefundId::within(payment.show(), payment.own()), payment, amount }
+        }
+        Some(_) => return Ok(Vec::new()),
+    };
+    Ok(vec![Event::Book(Box::new(event))])
 }
 
 pub(super) fn issue_card(show: &Show, card: &NewCard, currency: Currency) -> Result<Vec<Event>, Refusal> {

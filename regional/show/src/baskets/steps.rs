@@ -3,7 +3,7 @@
 
 use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
-use types::{Money, RefundId, ShowBound, ShowId, UserId};
+use types::{Money, ShowId, UserId};
 
 use super::commands::BasketCommand;
 use super::events::Failure;
@@ -75,6 +75,7 @@ impl Step {
 pub struct Run {
     status: Option<Status>,
     done: usize,
+    has_skipped: bool,
     failure: Option<Failure>,
 }
 
@@ -96,10 +97,16 @@ impl Run {
             Status::Committed => (selling(intent).nth(self.done), BasketCommand::Finish(id)),
             Status::Aborted => (undoing(intent).nth(self.done), BasketCommand::Finish(id)),
         };
-        Some(step.unwrap_or_else(|| Step::new(id.show(), last, None)))
+        step.or_else(|| (!self.has_skipped).then(|| Step::new(id.show(), last, None)))
     }
 
-    /// Takes the result of the last step. After an unknown outcome, repeat the step or end the run instead.
+    /// Passes over a step of unknown outcome, so that one lost journal does not hold up the others. This run then
+    /// neither decides nor finishes the basket.
+    pub fn skip(&mut self) {
+        (self.done, self.has_skipped) = (self.done + 1, true);
+    }
+
+    /// Takes the result of the last step. After an unknown outcome, repeat or skip the step, or end the run instead.
     pub fn advance(&mut self, failure: Option<Failure>) {
         (self.done, self.failure) = (self.done + 1, self.failure.take().or(failure));
     }
@@ -142,11 +149,8 @@ fn undoing(intent: &Intent) -> impl Iterator<Item = Step> {
     let uses = intent.uses().map(|&Use { redemption, voucher, .. }| {
         Step::of_book(voucher.show(), BookCommand::Release { redemption })
     });
-    // The first command stops a debit that is still on its way, and the second returns one that came before it.
-    let debits = intent.shares().filter_map(|&Share { payment, amount, card, .. }| {
-        let (book, refund) = (card?.show(), RefundId::within(payment.show(), payment.own()));
-        let commands = [BookCommand::Cancel { payment }, BookCommand::PutBack { refund, payment, amount }];
-        Some(commands.map(|command| Step::of_book(book, command)))
+    let debits = intent.shares().filter_map(|share| {
+        Some(Step::new(share.card?.show(), BasketCommand::UndoDebit(share.payment), None))
     });
-    holds.chain(uses).chain(debits.flatten())
+    debits.chain(uses).chain(holds)
 }

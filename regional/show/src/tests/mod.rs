@@ -1,5 +1,6 @@
 //! Tests of the show core: examples of each rule, and random commands compared with a simple model.
 
+mod baskets;
 mod bounds;
 mod cash;
 mod corrections;

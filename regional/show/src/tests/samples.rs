@@ -13,6 +13,7 @@ pub(super) const ALL: &[&str] = &[
     FORMAT_1_TERMS,
     FORMAT_1_PROVIDER,
     FORMAT_1_EXCHANGE,
+    super::baskets::FORMAT_1_BASKETS,
     super::cash::FORMAT_1_CASH,
     FORMAT_1_LINES,
     super::late::FORMAT_1_COUNTER,

@@ -126,7 +126,7 @@ pub async fn load(app: &App, wanted: &Wanted) -> Result<(Vec<Candidate>, bool), 
     let select = |(number, Source { condition, limit, .. }): (usize, &Source)| {
         format!(
             "(SELECT {number} AS source, {} FROM reservations r JOIN shows s ON s.id = r.show_id
-               WHERE {SCOPE} AND NOT is_business_day(s.hall_id) AND {condition} ORDER BY r.created_at DESC LIMIT {limit} + 1)",
+               WHERE {SCOPE} AND {condition} ORDER BY r.created_at DESC LIMIT {limit} + 1)",
             Candidate::COLUMNS
         )
     };

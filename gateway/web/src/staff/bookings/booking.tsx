@@ -59,6 +59,8 @@ export function Booking({ reservation, onChange }: Props) {
   };
   // Canceled seats are no longer among the reservation's seats.
   const canceled = tickets.filter(({ seat }) => !seats.some(other => other.seat === seat));
+  // Food and drink that a till sold belong to no show.
+  const isFood = !seats.length && !tickets.length;
   const canCancel = tickets.some(ticket => ticket.status === 'valid' || ticket.status === 'admitted');
   const barcodes = [...new Set(tickets.flatMap(({ barcode }) => barcode ?? []))];
   const canCancelItems = status === 'paid' && itemsOf(reservation).length > 0 && !reservation.items_handed_out_at;
@@ -67,10 +69,16 @@ export function Booking({ reservation, onChange }: Props) {
       <header>
         <p class={`state ${status}`}>{text.states[status]}</p>
         <h2>{reference}</h2>
-        <p>
-          <a href={`/staff/bookings?show=${show_id}`}>{show.title}</a>,{' '}
-          {dateAndTime(show.starts_at_local, reservation.total.currency)}, {show.cinema_name}, {show.hall_name}
-        </p>
+        {isFood ? (
+          <p>
+            {text.food}, {show.cinema_name}
+          </p>
+        ) : (
+          <p>
+            <a href={`/staff/bookings?show=${show_id}`}>{show.title}</a>,{' '}
+            {dateAndTime(show.starts_at_local, reservation.total.currency)}, {show.cinema_name}, {show.hall_name}
+          </p>
+        )}
         <p class="person">{personOf(reservation).join(', ') || withoutPerson(reservation)}</p>
         <p class="soft">{text.bookedAt(instant(reservation.created_at))}</p>
       </header>
@@ -79,7 +87,7 @@ export function Booking({ reservation, onChange }: Props) {
         <p class="notice">{payAtCounter.payBy(dateAndTime(reservation.pay_by_local, reservation.total.currency))}</p>
       )}
       <ExchangeNote reservation={reservation} page={PAGE} />
-      <div class="table">
+      <div class="table" hidden={isFood}>
         <table>
           <caption class="hidden">{bookingText.seats}</caption>
           <thead>
@@ -121,7 +129,7 @@ export function Booking({ reservation, onChange }: Props) {
       {reservation.breakdown && !reservation.imported && (
         <Breakdown breakdown={reservation.breakdown} total={reservation.total} />
       )}
-      <HandOut reservation={reservation} />
+      {!isFood && <HandOut reservation={reservation} />}
       <p class="actions">
         {tickets.some(ticket => ticket.status === 'valid') && <PrintButton reservation={reservation} primary />}
         {!reservation.imported && <ReceiptsLink reservation={reservation} />}
@@ -142,11 +150,11 @@ export function Booking({ reservation, onChange }: Props) {
         )}
         {canCancel && <Button onClick={() => open('cancel')}>{text.cancelSeats}</Button>}
         {canCancelItems && <Button onClick={() => open('items')}>{text.cancelItems}</Button>}
-        {status === 'paid' && !show.free_seating && (
+        {status === 'paid' && !isFood && !show.free_seating && (
           <Button onClick={() => open('move')}>{corrections.otherSeat}</Button>
         )}
-        {status === 'paid' && !reservation.imported && exchange.button}
-        {(status === 'paid' || status === 'reserved') && !reservation.imported && (
+        {status === 'paid' && !isFood && !reservation.imported && exchange.button}
+        {(status === 'paid' || status === 'reserved') && !reservation.imported && !isFood && (
           <Button onClick={() => open('confirm')}>{corrections.confirmation}</Button>
         )}
       </p>
@@ -187,7 +195,7 @@ const Payments = ({ payments, onRefund, onChange }: PaymentsProps) => (
     <ul>
       {payments.map(payment => {
         const { id, created_at, method, status, amount, refunded, owed, dispute } = payment;
-        const isOwedCash = method === 'cash' && owed.amount > 0;
+        const waitsAtCounter = (method === 'cash' || method === 'terminal') && owed.amount > 0;
         const isPaid = status === 'completed' || status === 'partially_refunded';
         return (
           <li key={id}>
@@ -202,7 +210,7 @@ const Payments = ({ payments, onRefund, onChange }: PaymentsProps) => (
             </span>
             <div class="actions">
               <OwedActions payment={payment} onDone={onChange} />
-              {isPaid && !isOwedCash && (!dispute || dispute === 'won') && (
+              {isPaid && !waitsAtCounter && (!dispute || dispute === 'won') && (
                 <Button onClick={() => onRefund(payment)}>{text.refund}</Button>
               )}
             </div>
@@ -210,5 +218,6 @@ const Payments = ({ payments, onRefund, onChange }: PaymentsProps) => (
         );
       })}
     </ul>
+    {payments.some(({ method }) => method === 'terminal') && <p class="notice">{text.refundOnTerminal}</p>}
   </section>
 );

@@ -76,9 +76,10 @@ interface PayOutProps extends Omit<Props, 'payment'> {
 
 /** Records that the customer gets all that is owed. Only money that did not come as cash can go another way. */
 export function PayOut({ payment: { id, method, owed }, onDone, onClose }: PayOutProps) {
-  const [inCash, setInCash] = useState(true);
+  const otherWay = method === 'terminal' ? 'terminal' : 'transfer';
+  const [inCash, setInCash] = useState(otherWay === 'transfer');
   const { busy, problem, run } = useSubmit(async () => {
-    const body = { amount: owed.amount, reason: inCash ? 'cash' : 'transfer', ...(inCash && { in_cash: true }) };
+    const body = { amount: owed.amount, reason: inCash ? 'cash' : otherWay, ...(inCash && { in_cash: true }) };
     await once(`payout.${id}`, body, key =>
       call('post', '/v1/payments/{id}/manual-refunds', { path: { id }, body, key }),
     );
@@ -91,7 +92,7 @@ export function PayOut({ payment: { id, method, owed }, onDone, onClose }: PayOu
           && [true, false].map(value => (
             <label key={String(value)} class="check">
               <input type="radio" name="way" checked={inCash === value} onChange={() => setInCash(value)} />
-              {value ? text.fromDrawer : text.byTransfer}
+              {value ? text.fromDrawer : { terminal: text.onTerminal, transfer: text.byTransfer }[otherWay]}
             </label>
           ))}
         <p class="quote">

@@ -102,7 +102,7 @@ function OwedPage({ cinema, cinemas }: { cinema: Cinema | undefined; cinemas: Ci
 
 function Row({ owed, onPay }: { owed: Owed; onPay: () => void }) {
   const { id, reservation_id, reference, method, created_at, reason, amount } = owed;
-  const isCash = reason === 'cash_not_collected';
+  const waits = { cash_not_collected: text.cashWaits, terminal_refund_due: text.terminalWaits }[reason ?? ''];
   return (
     <tr>
       <th scope="row">
@@ -113,8 +113,8 @@ function Row({ owed, onPay }: { owed: Owed; onPay: () => void }) {
         {method && <p class="soft">{bookings.methods[method]}</p>}
       </td>
       <td>
-        {isCash ? text.cashWaits : text.refundFailed}
-        {!isCash && reason && <p class="soft">{reason.replaceAll('_', ' ')}</p>}
+        {waits ?? text.refundFailed}
+        {!waits && reason && <p class="soft">{reason.replaceAll('_', ' ')}</p>}
         {!reservation_id && <p class="soft">{text.onlyProvider(id)}</p>}
       </td>
       <td class="number">{money(amount)}</td>

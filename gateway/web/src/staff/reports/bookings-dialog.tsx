@@ -1,7 +1,7 @@
 // The bookings behind one figure of the takings.
 
 import { call } from '../../api/client.ts';
-import type { Cinema } from '../../api/types.ts';
+import type { Cinema, ShowTakings } from '../../api/types.ts';
 import { reports as text } from '../../text/reports.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -25,6 +25,11 @@ export interface Behind {
 
 export const figureText = (figure: FigureName, value: number, currency: string): string =>
   figure === 'tickets' ? count(value) : money({ amount: value, currency });
+
+export const titleOf = (item: ShowTakings): string => (item.without_tickets ? text.food : item.title);
+
+export const timeAndHall = ({ without_tickets, starts_at_local, hall_name }: ShowTakings): string =>
+  without_tickets ? dayText(starts_at_local.slice(0, 10)) : `${dateAndTime(starts_at_local)}, ${hall_name}`;
 
 interface Props {
   cinema: Cinema;
@@ -64,10 +69,8 @@ export function BookingsDialog({ cinema, behind: { figure, value, subject, query
                       )}
                     </th>
                     <td>
-                      {item.title}
-                      <p class="soft">
-                        {dateAndTime(item.starts_at_local)}, {item.hall_name}
-                      </p>
+                      {titleOf(item)}
+                      <p class="soft">{timeAndHall(item)}</p>
                     </td>
                     <td>{dayText(item.business_date)}</td>
                     <td class="number">{shown(sumOf('', [item])[figure])}</td>

@@ -1,7 +1,7 @@
 import { reports as text } from '../../text/reports.ts';
-import type { Sum } from './takings.ts';
+import { inUse, type Sum } from './takings.ts';
 
-const METHODS = ['cash', 'card', 'online'] as const;
+const METHODS = ['cash', 'card', 'terminal', 'online'] as const;
 
 interface Props {
   days: Sum[];
@@ -40,7 +40,7 @@ export function DayChart({ days, before = [], nameOf, amount }: Props) {
         ))}
       </ul>
       <figcaption>
-        {METHODS.map(method => (
+        {inUse(METHODS, days).map(method => (
           <span key={method}>
             <i class={method} /> {text[method]}
           </span>

@@ -3,14 +3,13 @@
 import type { Cinema, ShowTakings } from '../../api/types.ts';
 import { reports as text } from '../../text/reports.ts';
 import { dayName } from '../../ui/business-day.ts';
-import { dateAndTime } from '../../ui/time.ts';
 import { plainAmount } from '../frame/amounts.ts';
 import { Table } from '../frame/table.tsx';
-import { type Behind, figureText } from './bookings-dialog.tsx';
+import { type Behind, figureText, timeAndHall, titleOf } from './bookings-dialog.tsx';
 import { DayChart } from './day-chart.tsx';
 import { Change, Figure, Section, Share } from './parts.tsx';
 import { changeOf, type Days } from './periods.ts';
-import { FIGURES, type Sum, sumsBy, sumsByDay } from './takings.ts';
+import { FIGURES, inUse, type Sum, sumsBy, sumsByDay } from './takings.ts';
 
 interface Takings {
   days: Days;
@@ -27,8 +26,8 @@ interface Props {
 
 const byDay = ({ takings, days }: Takings) => sumsByDay(takings, days.from, days.to);
 const byFilm = ({ takings }: Takings) => sumsBy(takings, item => item.movie_id);
-const filmOf = ({ items: [first] }: Sum) => first!.title;
-const showOf = ({ items: [first] }: Sum) => `${dateAndTime(first!.starts_at_local)}, ${first!.hall_name}`;
+const filmOf = ({ items: [first] }: Sum) => titleOf(first!);
+const showOf = ({ items: [first] }: Sum) => timeAndHall(first!);
 const startOf = ({ items: [first] }: Sum) => first!.starts_at_local;
 
 export function TakingsTables({ cinema, today, now, before, onOpen }: Props) {
@@ -92,21 +91,22 @@ interface TableProps extends Pick<Props, 'cinema' | 'onOpen'> {
 
 function SumTable({ cinema, title, days, sums, names, behind, totalBefore, withBars, onOpen }: TableProps) {
   const { currency } = cinema;
+  const figures = inUse(FIGURES, sums);
   const most = sums.reduce((most, { total }) => Math.max(most, total), 1);
   const plain = (amount: number) => Number(plainAmount({ amount, currency }));
   const rows = () => [
     [
       ...names.map(({ head }) => head),
-      ...FIGURES.map(name => (name === 'tickets' ? text.tickets : `${text[name]} (${currency})`)),
+      ...figures.map(name => (name === 'tickets' ? text.tickets : `${text[name]} (${currency})`)),
       ...(totalBefore ? [`${text.before} (${currency})`] : []),
     ],
     ...sums.map(sum => [
       ...names.map(({ cell, raw = cell }) => raw(sum)),
-      ...FIGURES.map(name => (name === 'tickets' ? sum.tickets : plain(sum[name]))),
+      ...figures.map(name => (name === 'tickets' ? sum.tickets : plain(sum[name]))),
       ...(totalBefore ? [plain(totalBefore(sum))] : []),
     ]),
   ];
-  const numbers = [...FIGURES.map(name => text[name]), ...(totalBefore ? [text.before, text.change] : [])];
+  const numbers = [...figures.map(name => text[name]), ...(totalBefore ? [text.before, text.change] : [])];
   const heads = [names[0]!.head, ...numbers.map(head => ({ text: head, number: true }))];
   return (
     <Section title={title} rows={sums} file={{ name: `${cinema.name} ${title} ${days.from} ${days.to}.csv`, rows }}>
@@ -119,7 +119,7 @@ function SumTable({ cinema, title, days, sums, names, behind, totalBefore, withB
                 {names[1] && <p class="soft">{names[1].cell(sum)}</p>}
                 {withBars && <Share of={sum.total / most} />}
               </th>
-              {FIGURES.map(figure => (
+              {figures.map(figure => (
                 <td key={figure} class="number">
                   {sum[figure] ? (
                     <Figure onOpen={() => onOpen({ ...behind(sum), figure, value: sum[figure] })}>

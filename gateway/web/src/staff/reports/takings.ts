@@ -3,7 +3,7 @@
 import type { ShowTakings } from '../../api/types.ts';
 import { addDays } from '../frame/days.ts';
 
-const AMOUNTS = ['cash', 'card', 'online', 'refunded', 'total'] as const;
+const AMOUNTS = ['cash', 'card', 'terminal', 'online', 'refunded', 'total'] as const;
 export const FIGURES = ['tickets', ...AMOUNTS] as const;
 export type FigureName = (typeof FIGURES)[number];
 
@@ -14,13 +14,17 @@ export interface Sum extends Record<(typeof AMOUNTS)[number], number> {
 }
 
 export function sumOf(key: string, items: ShowTakings[]): Sum {
-  const sum: Sum = { key, items, tickets: 0, cash: 0, card: 0, online: 0, refunded: 0, total: 0 };
+  const sum: Sum = { key, items, tickets: 0, cash: 0, card: 0, terminal: 0, online: 0, refunded: 0, total: 0 };
   for (const item of items) {
     sum.tickets += item.tickets;
     for (const name of AMOUNTS) sum[name] += item[name].amount;
   }
   return sum;
 }
+
+/** Cinemas without a separate terminal get no column for it. */
+export const inUse = <Name extends FigureName>(names: readonly Name[], sums: Sum[]): Name[] =>
+  names.filter(name => name !== 'terminal' || sums.some(sum => sum.terminal));
 
 export const sumsBy = (items: ShowTakings[], keyOf: (item: ShowTakings) => string): Sum[] =>
   [...Map.groupBy(items, keyOf)].map(([key, items]) => sumOf(key, items));

@@ -23,6 +23,7 @@ export const bookings: typeof en = {
     expired: 'Abgelaufen',
     refunded: 'Erstattet',
   },
+  food: 'Speisen und Getränke an der Kasse',
   bookedAt: at => `Gebucht am ${at}.`,
   imported: barcodes =>
     `Ein anderes System hat diese Tickets verkauft (${barcodes}). Marquee schickt dazu keine Mails und erstattet bei einer Stornierung nichts.`,
@@ -32,6 +33,7 @@ export const bookings: typeof en = {
   category: 'Preisgruppe',
   ticket: 'Ticket',
   price: 'Preis',
+  payAtTill: 'An der Kasse zahlen',
   changeOrPay: 'Plätze ändern oder bezahlen',
   cancelSeats: 'Plätze stornieren',
   cancelItems: 'Speisen und Getränke stornieren',
@@ -39,6 +41,7 @@ export const bookings: typeof en = {
   payments: 'Zahlungen',
   methods: {
     cash: 'Bar',
+    terminal: 'Kartenterminal',
     card: 'Karte',
     online: 'Online',
     gift_card: 'Geschenkkarte',
@@ -67,6 +70,9 @@ export const bookings: typeof en = {
   payOut: 'Auszahlen',
   paidOut: 'Ausgezahlt',
   fromDrawer: 'Bar aus meiner Kasse',
+  onTerminal: 'Am Kartenterminal erstattet',
+  refundOnTerminal:
+    'Das Kartenterminal ist nicht angebunden. Was Sie von seiner Zahlung stornieren oder erstatten, müssen Sie auch am Terminal erstatten.',
   byTransfer: 'Per Überweisung erstattet',
   countsForShift: 'Das Bargeld zählt für Ihre Schicht.',
   notPaidOut: 'Nicht ausgezahlt',

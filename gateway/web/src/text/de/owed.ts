@@ -12,6 +12,7 @@ export const owed: typeof en = {
   actions: 'Aktionen',
   sum: 'Summe',
   cashWaits: 'Nicht abgeholtes Bargeld',
+  terminalWaits: 'Noch nicht am Kartenterminal erstattet',
   refundFailed: 'Die Erstattung ist fehlgeschlagen',
   noBooking: 'Keine Buchung',
   onlyProvider: id => `Nur der Zahlungsanbieter kennt die Zahlung ${id}.`,

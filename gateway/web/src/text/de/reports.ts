@@ -33,11 +33,13 @@ export const reports: typeof en = {
   points: points => `${points} Punkte`,
   total: 'Nach Erstattungen',
   scope:
-    '„Karte“ sind Verkäufe an der Kasse. Geschenkkarten und importierte Tickets sind nicht enthalten. Nach einem Umtausch zählt eine Zahlung weiter für die ursprüngliche Vorstellung.',
+    '„Karte“ sind Verkäufe an der Kasse über den Zahlungsanbieter. Geschenkkarten und importierte Tickets sind nicht enthalten. Nach einem Umtausch zählt eine Zahlung weiter für die ursprüngliche Vorstellung.',
   regionAway:
     'Die Region des Kinos ist nicht erreichbar. Diese Zahlen stammen aus einer Kopie, in der die letzten Verkäufe fehlen können.',
   tickets: 'Tickets',
+  food: 'Speisen und Getränke an der Kasse',
   cash: 'Bar',
+  terminal: 'Terminal',
   card: 'Karte',
   online: 'Online',
   refunded: 'Erstattet',

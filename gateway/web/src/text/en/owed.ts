@@ -12,6 +12,7 @@ export const owed = {
   actions: 'Actions',
   sum: 'Sum',
   cashWaits: 'Cash that was not collected',
+  terminalWaits: 'Not yet refunded on the card terminal',
   refundFailed: 'The refund failed',
   noBooking: 'No booking',
   onlyProvider: (id: string) => `Only the payment provider knows the payment ${id}.`,

@@ -33,10 +33,12 @@ export const reports = {
   points: (points: string) => `${points} points`,
   total: 'After refunds',
   scope:
-    '“Card” is sales at the counter. Gift cards and imported tickets are not included. After an exchange, a payment still counts for its original show.',
+    '“Card” is sales at the counter through the payment provider. Gift cards and imported tickets are not included. After an exchange, a payment still counts for its original show.',
   regionAway: 'Your cinema’s region is unreachable. These figures are from a copy, which may lack the latest sales.',
   tickets: 'Tickets',
+  food: 'Food and drink at the till',
   cash: 'Cash',
+  terminal: 'Terminal',
   card: 'Card',
   online: 'Online',
   refunded: 'Refunded',
