@@ -298,7 +298,7 @@ async fn tills_get_different_best_seats_and_the_reconciler_ends_what_they_leave(
 #[tokio::test(flavor = "multi_thread")]
 async fn a_split_payment_stays_right_through_an_exchange_and_a_canceled_show() {
     let foyer = Foyer::open().await;
-    let (ann, manager) = (foyer.books.office.sign_in("employee"), foyer.books.office.sign_in("manager"));
+    let ann = foyer.books.office.sign_in("employee");
     let tickets = json!([{"show_id": foyer.shows[0], "seats": named(&["A1", "A2"])["seats"]}]);
     let order = json!({"tickets": tickets, "items": popcorn(1), "payment": {"terminal": 1900, "cash": 650}});
     let sold = ok(ann.send("PUT", &foyer.new_basket(), "1", order).await);
@@ -309,7 +309,7 @@ async fn a_split_payment_stays_right_through_an_exchange_and_a_canceled_show() {
     let kept = || foyer.rows("methods", "", "method total");
     assert_eq!(kept().await, json!([["cash", 550], ["terminal", 1700]]));
 
-    ok(manager
+    ok(ann
         .send("POST", &format!("/v1/shows/{}/cancel", foyer.shows[1]), "3", json!({"reason": "no power"}))
         .await);
     let payment = || async { ok(ann.get(&format!("{old}/payments")).await)["items"][0].clone() };
