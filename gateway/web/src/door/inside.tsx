@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 
 import { once } from '../api/attempt.ts';
 import { call } from '../api/client.ts';
+import type { Show } from '../api/types.ts';
 import { isAnonymous } from '../order/places.ts';
 import { Note } from '../staff/frame/note.tsx';
 import { door as text } from '../text/door.ts';
@@ -11,27 +12,25 @@ import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
 import { Field } from '../ui/field.tsx';
 import { useSubmit } from '../ui/hooks.ts';
-import { tokenOf } from './admit.ts';
-import { refreshTicket } from './lists.ts';
-import type { DoorList } from './memory.ts';
+import { rememberAnswer } from './lists.ts';
 
 interface Props {
-  list: DoorList;
+  show: Show;
   /** An admitted ticket. */
   ticket: { id: string; seat: string };
   onDone: () => void;
 }
 
-export function Inside({ list, ticket: { id, seat }, onDone }: Props) {
+export function Inside({ show, ticket: { id, seat }, onDone }: Props) {
   const [isAsking, ask] = useState(false);
   const [reason, setReason] = useState('');
   const record = async (purpose: 'exit' | 'undo') => {
-    const scan = { ticket: await tokenOf(id), purpose, ...(purpose === 'undo' && { reason: reason.trim() }) };
+    const scan = { ticket_ids: [id], purpose, ...(purpose === 'undo' && { reason: reason.trim() }) };
     // A repeated request must not count as another scan.
-    await once(`scan.${id}`, scan, nonce =>
-      call('post', '/v1/shows/{id}/check-ins', { path: { id: list.id }, body: { ...scan, nonce } }),
+    const answer = await once(`scan.${id}`, scan, nonce =>
+      call('post', '/v1/shows/{id}/check-ins', { path: { id: show.id }, body: { ...scan, nonce } }),
     );
-    await refreshTicket(list, id);
+    await rememberAnswer(show.id, answer);
     ask(false);
     onDone();
   };
@@ -39,7 +38,7 @@ export function Inside({ list, ticket: { id, seat }, onDone }: Props) {
   const undoing = useSubmit(() => record('undo'));
   return (
     <>
-      {list.show.re_entry && (
+      {show.re_entry && (
         <Button
           busy={leaving.busy}
           onClick={leaving.run}

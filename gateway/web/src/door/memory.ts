@@ -12,7 +12,7 @@ export interface DoorList {
   show: Show;
   keys: PublicKey[];
   tickets: KnownTicket[];
-  /** When the tickets were loaded, in milliseconds. */
+  /** When the tickets were loaded, in milliseconds; 0 before that. */
   loadedAt: number;
 }
 
@@ -20,16 +20,18 @@ export interface DoorList {
 export interface Admission {
   nonce: string;
   show: string;
-  ticket: string;
-  seat: string;
+  tickets: Pick<KnownTicket, 'id' | 'seat' | 'isAssumed'>[];
   /** The text of the QR code; absent if the ticket was found by its reference. */
   token?: string | undefined;
   at: string;
 }
 
+/** As version 2 stored it. */
+type SingleAdmission = Omit<Admission, 'tickets'> & { ticket: string; seat: string };
+
 interface Schema extends DBSchema {
   lists: { key: string; value: DoorList };
-  admissions: { key: string; value: Admission };
+  admissions: { key: string; value: Admission | SingleAdmission };
 }
 
 const DAY_MS = 86_400_000;
@@ -41,7 +43,6 @@ const database = openDB<Schema>('door', 1, {
 });
 
 export const keepList = async (list: DoorList) => void (await (await database).put('lists', list));
-export const keptList = async (showId: string) => (await database).get('lists', showId);
 
 /** Lists of the last day, sorted by start time. Older ones are deleted. */
 export async function keptLists(): Promise<DoorList[]> {
@@ -54,4 +55,9 @@ export async function keptLists(): Promise<DoorList[]> {
 
 export const keepAdmission = async (admission: Admission) => void (await (await database).put('admissions', admission));
 export const forgetAdmission = async (nonce: string) => (await database).delete('admissions', nonce);
-export const waitingAdmissions = async () => (await database).getAll('admissions');
+
+/** The oldest is first. */
+export async function waitingAdmissions(): Promise<Admission[]> {
+  const all = (await (await database).getAll('admissions')).sort((a, b) => a.at.localeCompare(b.at));
+  return all.map(one => ('tickets' in one ? one : { ...one, tickets: [{ id: one.ticket, seat: one.seat }] }));
+}

@@ -1,158 +1,79 @@
-import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
+// From a code to its verdict. Scans are decided one after the other.
 
-import type { Show } from '../api/types.ts';
-import { seatLabel } from '../order/places.ts';
-import { Note } from '../staff/frame/note.tsx';
-import { useEvery } from '../staff/frame/use-every.ts';
+import { useRef, useState } from 'preact/hooks';
+
+import { store, stored } from '../api/storage.ts';
 import { door as text } from '../text/door.ts';
-import { Button } from '../ui/button.tsx';
-import { useLoad, useSubmit } from '../ui/hooks.ts';
-import { instant } from '../ui/time.ts';
-import { admitCode, admitKnown } from './admit.ts';
-import { ByReference } from './by-reference.tsx';
-import { Inside } from './inside.tsx';
-import { loadList } from './lists.ts';
-import { keptList, waitingAdmissions } from './memory.ts';
-import { keepPage } from './offline.ts';
-import { prepareReader, watchCamera } from './reader.ts';
-import { allowSound, signal } from './signal.ts';
-import { type Conflict, upload } from './upload.ts';
-import type { KnownTicket, Verdict } from './verdict.ts';
+import { admit } from './admit.ts';
+import { Booking } from './booking.tsx';
+import { Camera } from './camera.tsx';
+import { CodeField } from './code-field.tsx';
+import { GroupChoice } from './group-choice.tsx';
+import { identify, isParty, type Party } from './identify.ts';
+import { signal } from './signal.ts';
+import { admits, type KnownTicket, type Post, type Verdict } from './verdict.ts';
 import { VerdictPanel } from './verdict-panel.tsx';
 
-/** A code counts again after the camera has not seen it for this long. */
-const SAME_CODE_MS = 3000;
-const REFRESH_MS = 45_000;
-const UPLOAD_MS = 10_000;
+const AT_ONCE = 'door.groups-at-once';
 
-export function Scanner({ showId, shows }: { showId: string; shows: Show[] }) {
-  const list = useLoad(() => loadList(showId));
-  const kept = useLoad(() => keptList(showId));
-  const known = list.data ?? kept.data;
-  const [verdict, setVerdict] = useState<{ verdict: Verdict; number: number }>();
-  const [waiting, setWaiting] = useState(0);
-  const [conflicts, setConflicts] = useState<Conflict[]>([]);
-  const [isWatching, setWatching] = useState(false);
-  const video = useRef<HTMLVideoElement>(null);
-  const stop = useRef<() => void>(undefined);
-  const seen = useRef({ text: '', at: 0 });
-  const isBusy = useRef(false);
-  const now = useRef(known);
-  now.current = known;
+interface Outcome {
+  party?: Party;
+  verdict?: Verdict;
+  isAsking?: boolean;
+}
 
-  const sync = useCallback(async () => {
-    const found = navigator.onLine ? await upload() : [];
-    if (found.length) setConflicts(before => [...before, ...found]);
-    setWaiting((await waitingAdmissions()).length);
-  }, []);
-  useEvery(REFRESH_MS, list.reload);
-  useEvery(UPLOAD_MS, sync);
-  useEffect(() => {
-    void sync();
-    addEventListener('online', sync);
-    return () => {
-      removeEventListener('online', sync);
-      stop.current?.();
-    };
-  }, []);
-  useEffect(() => {
-    if (!list.data) return;
-    prepareReader()
-      .then(keepPage)
-      .catch(error => console.warn('The page could not be saved on this device.', error));
-  }, [!!list.data]);
+async function scan(code: string, post: Post, isAtOnce: boolean): Promise<Outcome> {
+  const party = await identify(code, post);
+  if (!isParty(party)) return { verdict: party };
+  if (!party.code) return { party };
+  const isGroup = party.tickets().filter(admits).length > 1 && party.doubt !== 'not-a-ticket';
+  return isGroup && !isAtOnce ? { party, isAsking: true } : decide(party, party.tickets());
+}
 
-  const decide = async (work: () => Promise<Verdict>) => {
-    if (isBusy.current) return;
-    isBusy.current = true;
-    try {
-      const verdict = await work();
-      signal(verdict.admitted);
-      setVerdict(before => ({ verdict, number: (before?.number ?? 0) + 1 }));
-      if (verdict.alone) void sync();
-    } finally {
-      isBusy.current = false;
-    }
-  };
-  const onCode = (code: string) => {
-    const isSame = code === seen.current.text && performance.now() - seen.current.at < SAME_CODE_MS;
-    if (isBusy.current && !isSame) return;
-    seen.current = { text: code, at: performance.now() };
-    if (!isSame && now.current) void decide(() => admitCode(now.current!, code));
-  };
-  const camera = useSubmit(async () => {
-    allowSound();
-    if (isWatching) {
-      stop.current?.();
-      return setWatching(false);
-    }
-    setWatching(true);
-    try {
-      const hasBarcodes = () => !!now.current?.tickets.some(({ barcode }) => barcode);
-      stop.current = await watchCamera(video.current!, onCode, hasBarcodes);
-    } catch (error) {
-      setWatching(false);
-      throw error;
-    }
-  });
+async function decide(party: Party, tickets: KnownTicket[]): Promise<Outcome> {
+  const verdict = await admit(party, tickets);
+  return verdict.show ? { party, verdict } : { verdict };
+}
 
-  if (!known) return list.problem ? <Note problem={list.problem} /> : <div class="loading" />;
-  const usable = known.tickets.filter(({ status }) => status === 'valid' || status === 'admitted');
-  const admitted = usable.filter(({ status, outside }) => status === 'admitted' && !outside).length;
-  const scanned = known.tickets.find(({ id, outside }) => id === verdict?.verdict.ticket && !outside);
-  const afterChange = () => {
-    setVerdict(undefined);
-    // `known` contains the change. The server's list may contain it only later.
-    list.update(() => known);
-    // After a start without a network, there is only the stored list.
-    kept.update(() => known);
+/** `onAlone`: the device has decided without the server. */
+export function Scanner({ post, onAlone }: { post: Post; onAlone: () => void }) {
+  const [{ party, verdict, isAsking }, setOutcome] = useState<Outcome>({});
+  const [pending, setPending] = useState(0);
+  const [isAtOnce, setAtOnce] = useState(() => stored<boolean>('localStorage', AT_ONCE) ?? false);
+  const queue = useRef(Promise.resolve());
+  const run = (work: () => Promise<Outcome>) => {
+    setPending(count => count + 1);
+    queue.current = queue.current.then(async () => {
+      // The last verdict belongs to another visitor, and a second tap must find no button.
+      setOutcome({});
+      const outcome = await work().catch((error: unknown): Outcome => {
+        console.error(error);
+        return { verdict: { reason: 'unknown', tickets: [] } };
+      });
+      setOutcome(outcome);
+      setPending(count => count - 1);
+      if (outcome.verdict) signal(!outcome.verdict.reason && !outcome.verdict.missing);
+      if (outcome.verdict?.alone) onAlone();
+    });
   };
-  const onSearch = (reference: string) => {
-    // The verdict belongs to the previous visitor.
-    setVerdict(undefined);
-    // The booking may be newer than the list.
-    if (!known.tickets.some(ticket => ticket.reference === reference)) void list.reload();
+  const onCode = (code: string) => run(() => scan(code, post, isAtOnce));
+  const onAdmit = (tickets: KnownTicket[]) => party && run(() => decide(party, tickets));
+  const toggleAtOnce = () => {
+    store('localStorage', AT_ONCE, !isAtOnce);
+    setAtOnce(!isAtOnce);
   };
+  const result =
+    party && isAsking ? <GroupChoice party={party} onAdmit={onAdmit} /> : <VerdictPanel verdict={verdict} />;
   return (
     <>
-      <p class="admitted">
-        <strong>{admitted}</strong> {text.ofTickets(usable.length)}
-      </p>
-      <div class={`camera ${isWatching ? 'on' : ''}`}>
-        <video ref={video} muted playsInline aria-label={text.picture} />
-        <Button primary={!isWatching} busy={camera.busy} onClick={camera.run}>
-          {isWatching ? text.stopCamera : text.startCamera}
-        </Button>
-      </div>
-      {camera.problem && <p class="notice bad">{text.noCamera}</p>}
-      <VerdictPanel key={verdict?.number} verdict={verdict?.verdict} terms={known?.show.terms} shows={shows} />
-      {scanned && (
-        <div class="actions">
-          <Inside key={verdict?.number} list={known} ticket={scanned} onDone={afterChange} />
-        </div>
-      )}
-      <ByReference
-        list={known}
-        onCode={code => decide(() => admitCode(known, code))}
-        onSearch={onSearch}
-        onAdmit={(ticket: KnownTicket) => decide(() => admitKnown(known, ticket))}
-        onChange={afterChange}
-      />
-      {conflicts.length > 0 && (
-        <div class="notice bad" role="alert">
-          <p>{text.conflicts}</p>
-          <ul>
-            {conflicts.map(({ seat, reason }) => (
-              <li key={seat}>
-                <strong>{seatLabel(seat)}</strong>: {text.reasons[reason]}
-              </li>
-            ))}
-          </ul>
-        </div>
-      )}
-      <p class="soft">
-        {text.listOf(instant(new Date(known.loadedAt).toISOString()))} {waiting > 0 && text.waiting(waiting)}
-      </p>
+      <Camera onCode={pending ? undefined : onCode} />
+      {pending ? <p class="verdict none">{text.checking}</p> : result}
+      <CodeField onCode={onCode} />
+      {party && !isAsking && <Booking party={party} onAdmit={onAdmit} onChange={() => setOutcome({ party })} />}
+      <label class="check">
+        <input type="checkbox" checked={isAtOnce} onChange={toggleAtOnce} />
+        {text.atOnce}
+      </label>
     </>
   );
 }

@@ -1,10 +1,21 @@
-// Reads and verifies the token in a ticket's QR code: a JWT signed with Ed25519.
+// Reads and verifies the text of a QR code: a JWT or a short code, both signed with Ed25519.
+
+import { readShortCode } from './short-code.ts';
 
 export interface TicketClaims {
-  /** The ticket. */
+  /** The ticket, or the reservation of a group. */
   sub: string;
   show: string;
   seat: string;
+  /** Only for a group: its tickets when the code was made. */
+  count?: number;
+}
+/** A code whose signature is not checked yet. */
+export interface Signed {
+  claims: TicketClaims;
+  message: Uint8Array<ArrayBuffer>;
+  signature: Uint8Array<ArrayBuffer>;
+  isKey: (kid: string, publicKey: Uint8Array) => boolean;
 }
 export interface PublicKey {
   kid: string;
@@ -30,29 +41,31 @@ export async function canVerify(): Promise<boolean> {
   }
 }
 
-/** The claims of a genuine ticket, else undefined. Throws if the browser does not support Ed25519. */
-export async function verifyTicket(text: string, keys: PublicKey[]): Promise<TicketClaims | undefined> {
-  const [head = '', body = '', signature = '', ...more] = tokenIn(text).split('.');
-  let key: PublicKey | undefined;
-  let claims: Record<string, string>;
-  let proof: Uint8Array<ArrayBuffer>;
+function readToken(text: string): Signed | undefined {
+  const [head = '', body = '', signature = '', ...more] = text.split('.');
   try {
-    const { kid, typ, alg } = json(head);
-    claims = json(body);
-    proof = bytes(signature);
-    key = keys.find(key => key.kid === kid);
-    if (!key || more.length || typ !== 'ticket+jwt' || alg !== 'EdDSA' || claims.aud !== 'marquee-ticket')
-      return undefined;
+    const [{ kid, typ, alg }, { aud, sub, show, seat }] = [json(head), json(body)];
+    if (more.length || typ !== 'ticket+jwt' || alg !== 'EdDSA' || aud !== 'marquee-ticket') return undefined;
+    return {
+      claims: { sub: String(sub), show: String(show), seat: String(seat) },
+      message: new TextEncoder().encode(`${head}.${body}`),
+      signature: bytes(signature),
+      isKey: other => other === kid,
+    };
   } catch {
     return undefined;
   }
-  const { kty, crv, x } = key;
-  const publicKey = await crypto.subtle.importKey('jwk', { kty, crv, x }, 'Ed25519', false, ['verify']);
-  const isGenuine = await crypto.subtle.verify(
-    'Ed25519',
-    publicKey,
-    proof,
-    new TextEncoder().encode(`${head}.${body}`),
-  );
-  return isGenuine ? (claims as unknown as TicketClaims) : undefined;
+}
+
+export const readCode = (text: string): Signed | undefined => readShortCode(tokenIn(text)) ?? readToken(tokenIn(text));
+
+/** The claims of a genuine code, else undefined. Throws if the browser does not support Ed25519. */
+export async function verifyTicket(text: string, keys: PublicKey[]): Promise<TicketClaims | undefined> {
+  const code = readCode(text);
+  if (!code) return undefined;
+  for (const { kty, crv, x } of keys.filter(key => code.isKey(key.kid, bytes(key.x)))) {
+    const publicKey = await crypto.subtle.importKey('jwk', { kty, crv, x }, 'Ed25519', false, ['verify']);
+    if (await crypto.subtle.verify('Ed25519', publicKey, code.signature, code.message)) return code.claims;
+  }
+  return undefined;
 }

@@ -1,50 +1,90 @@
 import type { Show } from '../api/types.ts';
-import { seatTitle } from '../order/places.ts';
+import { seatList } from '../order/places.ts';
 import { door as text } from '../text/door.ts';
-import { categoryName, categoryOf } from '../ui/category.ts';
-import { clockTime, instant } from '../ui/time.ts';
+import { showFacts } from '../text/show-facts.ts';
+import { dotted } from '../ui/show-facts.tsx';
+import { clockTime, dateAndTime, instant } from '../ui/time.ts';
 import type { Verdict } from './verdict.ts';
+import { categories } from './words.ts';
 
 /** On a phone, the camera's picture pushes the verdict off the screen. */
-const reveal = (element: HTMLElement | null) => element?.scrollIntoView({ block: 'nearest' });
-
-interface Props {
-  verdict: Verdict | undefined;
-  terms: Show['terms'];
-  shows: Show[];
-}
+export const reveal = (element: HTMLElement | null) => element?.scrollIntoView({ block: 'nearest' });
 
 /** The last decision, large enough to be read from a distance. */
-export function VerdictPanel({ verdict, terms, shows }: Props) {
+export function VerdictPanel({ verdict }: { verdict: Verdict | undefined }) {
   if (!verdict) return <p class="verdict none">{text.ready}</p>;
-  const { admitted, reason, seat, category, at, alone } = verdict;
-  const other = shows.find(({ id }) => id === verdict.show);
-  const proof = categoryOf(category, terms)?.proof;
+  const { reason, alone } = verdict;
   return (
-    <div class={`verdict ${admitted ? 'good' : 'stop'}`} role="alert" ref={reveal}>
-      <svg viewBox="0 0 24 24" aria-hidden="true">
-        <path d={admitted ? 'M4 12.5 10 18.5 20 6.5' : 'M5.5 5.5 18.5 18.5M18.5 5.5 5.5 18.5'} />
-      </svg>
-      <div>
-        <p class="word">{admitted ? text.admitted : text.reasons[reason!]}</p>
-        {seat && (
-          <p>
-            {seatTitle(seat)} {category && `· ${categoryName(category, terms)}`}
-          </p>
-        )}
-        {admitted && proof && (
-          <p>
-            <strong>{text.checkProof(proof)}</strong>
-          </p>
-        )}
-        {at && !admitted && <p>{text.admittedAt(instant(at))}</p>}
-        {other && (
-          <p>
-            {other.title}, {clockTime(other.starts_at_local)}, {other.hall_name}
-          </p>
-        )}
-        {alone && <p class="alone">{text.alone}</p>}
-      </div>
+    <div class={`verdict ${reason ? 'stop' : 'good'}`} role="alert" ref={reveal}>
+      <p class="word">
+        <svg viewBox="0 0 24 24" aria-hidden="true">
+          <path d={reason ? 'M5.5 5.5 18.5 18.5M18.5 5.5 5.5 18.5' : 'M4 12.5 10 18.5 20 6.5'} />
+        </svg>
+        {reason ? text.reasons[reason] : text.admitted}
+      </p>
+      {reason ? <Refusal {...verdict} /> : <Directions {...verdict} />}
+      {alone && <small>{text.alone}</small>}
     </div>
+  );
+}
+
+function Directions({ show, tickets, missing }: Verdict) {
+  if (!show) return null;
+  const kinds = categories(tickets);
+  return (
+    <>
+      {!!missing && <p class="proof">{text.missing(missing)}</p>}
+      <p class="where">{show.hall_name}</p>
+      <p class={tickets.length > 8 ? 'word' : 'where'}>
+        {tickets.every(({ seat }) => seat) ? seatList(tickets) : text.visitors(tickets.length)}
+      </p>
+      <Film show={show} />
+      <p>{kinds.length ? dotted(kinds.map(({ label }) => label)) : text.notListed}</p>
+      {kinds.map(
+        ({ label, proof }) =>
+          proof && (
+            <p key={label} class="proof">
+              {text.checkProof(proof)} <small>{label}</small>
+            </p>
+          ),
+      )}
+    </>
+  );
+}
+
+const Refusal = ({ show, tickets, at }: Verdict) => (
+  <>
+    {at && <p>{text.admittedAt(instant(at))}</p>}
+    {show && (
+      <>
+        <p>
+          <strong>{show.title}</strong>
+        </p>
+        <p>{dateAndTime(show.starts_at_local)}</p>
+        <p>{dotted([show.cinema_name, show.hall_name, seatList(tickets.filter(({ seat }) => seat))])}</p>
+      </>
+    )}
+  </>
+);
+
+/** The start, the title and the age rating. */
+export function Film({ show }: { show: Show }) {
+  const { label, min_age, accompanied_from } = show.age_rating ?? {};
+  return (
+    <>
+      <p>
+        <strong>
+          {clockTime(show.starts_at_local)} {show.title}
+        </strong>
+      </p>
+      {label && (
+        <p>
+          <strong class="rating">{label}</strong>{' '}
+          {!!min_age
+            && showFacts.age(min_age)
+              + (typeof accompanied_from === 'number' ? showFacts.accompanied(accompanied_from) : '')}
+        </p>
+      )}
+    </>
   );
 }

@@ -1,59 +1,84 @@
-// What the door decides about a ticket, and the rules for deciding without the server. Pure functions.
+// What the door decides about tickets, and the rules for deciding without the server. Pure functions.
 
+import type { components } from '../api/schema.d.ts';
+import type { Show } from '../api/types.ts';
 import type { TicketClaims } from './token.ts';
 
 export type Reason =
   | 'not-a-ticket'
   | 'wrong-show'
+  | 'too-early'
+  | 'over'
   | 'already-admitted'
   | 'canceled'
   | 'refunded'
   /** Neither the server nor this device can tell. */
   | 'unknown';
 
+export type KnownTicket = components['schemas']['DoorTicket'] & {
+  /** Stands for a ticket that was sold after the list was loaded. Only its code tells something about it. */
+  isAssumed?: boolean;
+  /** When this device last changed it, by its own clock. */
+  changedAt?: number;
+};
+
 export interface Verdict {
-  admitted: boolean;
-  reason?: Reason;
-  seat?: string | undefined;
-  category?: string | undefined;
+  /** Absent if the visitors may enter. */
+  reason?: Reason | undefined;
+  show?: Show | undefined;
+  /** Those that were admitted, or refused. */
+  tickets: KnownTicket[];
+  /** How many of the chosen visitors have no ticket any more. */
+  missing?: number;
   /** When the ticket was used. */
-  at?: string | undefined;
-  /** The show that the ticket is for. */
-  show?: string | undefined;
-  /** The id of a ticket that was admitted. */
-  ticket?: string | undefined;
+  at?: string | null | undefined;
   /** Decided by this device, because the server did not answer in time. */
   alone?: boolean;
 }
 
-/** A ticket as the device knows it. */
-export interface KnownTicket {
-  id: string;
-  seat: string;
-  category: string;
-  reference: string;
-  /** The code of the system that sold it. */
-  barcode?: string | undefined;
-  status: 'valid' | 'admitted' | 'canceled' | 'refunded';
-  /** The visitor left and may enter again. */
-  outside?: boolean;
-  /** When this device admitted it. */
-  at?: string | undefined;
+/** Where the usher stands: in the foyer of a cinema, or at the door of one show. */
+export interface Post {
+  cinema: string;
+  show?: string | undefined;
 }
 
-/**
- * Decides by the signature, the show and the list of known tickets, in this order. A genuine ticket that is not in the
- * list was sold after the list was loaded.
- */
-export function decideAlone(claims: TicketClaims | undefined, showId: string, known: KnownTicket | undefined): Verdict {
-  if (!claims) return { admitted: false, reason: 'not-a-ticket', alone: true };
-  // A ticket that was printed before its show moved names the old seat.
-  const [seat, show] = [known?.seat ?? claims.seat, claims.show];
-  if (show !== showId) return { admitted: false, reason: 'wrong-show', seat, show, alone: true };
-  const category = known?.category;
-  if (!known || known.status === 'valid' || (known.status === 'admitted' && known.outside)) {
-    return { admitted: true, seat, category, alone: true };
-  }
-  const reason = known.status === 'admitted' ? 'already-admitted' : known.status;
-  return { admitted: false, reason, seat, category, at: known.at, alone: true };
+/** As `Show::is_door_open` of the server. */
+const DOORS_OPEN_MS = 60 * 60_000;
+
+/** Why the show does not admit here and now. */
+export function whyClosed(
+  show: Pick<Show, 'id' | 'cinema_id' | 'status' | 'starts_at' | 'ends_at'>,
+  post: Post,
+  now: number,
+): Reason | undefined {
+  if (post.show ? show.id !== post.show : show.cinema_id !== post.cinema) return 'wrong-show';
+  if (show.status === 'canceled') return 'canceled';
+  if (post.show) return undefined;
+  if (now < Date.parse(show.starts_at) - DOORS_OPEN_MS) return 'too-early';
+  return now < Date.parse(show.ends_at) ? undefined : 'over';
+}
+
+export const isVoid = ({ status }: KnownTicket): boolean => status === 'canceled' || status === 'refunded';
+export const isInside = ({ status, outside }: KnownTicket): boolean => status === 'admitted' && !outside;
+export const admits = (ticket: KnownTicket): boolean => !isVoid(ticket) && !isInside(ticket);
+
+/** The tickets of a genuine code. Those that the list lacks were sold after it was loaded. */
+export function ticketsOfCode(known: KnownTicket[], { sub, seat, count }: TicketClaims): KnownTicket[] {
+  const listed = known.filter(({ id, reservation_id }) => id === sub || reservation_id === sub);
+  if (listed.length) return listed;
+  const assumed = { seat, category: '', reference: '', status: 'valid', outside: false, isAssumed: true } as const;
+  if (count === undefined) return [{ ...assumed, id: sub, reservation_id: '' }];
+  return Array.from({ length: count }, (_, at) => ({ ...assumed, id: `${sub}/${at}`, reservation_id: sub }));
+}
+
+/** Admits those that the list does not mark as used or void. */
+export function decideAlone(tickets: KnownTicket[]): Verdict {
+  if (tickets.some(admits)) return { tickets: tickets.filter(admits), alone: true };
+  const inside = tickets.filter(isInside);
+  if (inside[0]) return { reason: 'already-admitted', tickets: inside, at: inside[0].admitted_at, alone: true };
+  return {
+    reason: tickets.some(({ status }) => status === 'refunded') ? 'refunded' : 'canceled',
+    tickets,
+    alone: true,
+  };
 }

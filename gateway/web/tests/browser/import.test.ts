@@ -53,6 +53,10 @@ test('a manager imports a programme and sold tickets, and an old barcode admits 
   for (const result of ['1 admission waits', '2 admissions wait', 'Already admitted']) {
     await page.getByLabel('Code of the booking').fill('00815471');
     await page.keyboard.press('Enter');
+    if (result === '1 admission waits') {
+      await page.getByRole('checkbox', { name: 'A1' }).uncheck();
+      await page.getByRole('button', { name: 'Admit 1 of 2' }).click();
+    }
     await page.getByText(result).waitFor();
   }
   await page.context().setOffline(false);

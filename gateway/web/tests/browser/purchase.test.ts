@@ -37,6 +37,7 @@ test('a purchase by keyboard alone, and the tickets without a network', async ()
   await page.reload();
   await page.getByText('You are offline.').waitFor();
   assert.equal(await page.getByRole('img', { name: /QR code/ }).count(), 2);
+  await page.getByRole('img', { name: 'One code for everybody' }).waitFor();
   await page.goto('/reservations');
   await page.getByText('C3, C4').waitFor();
 });

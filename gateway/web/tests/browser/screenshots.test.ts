@@ -8,9 +8,11 @@ import type { Cinema, Show } from '../../src/api/types.ts';
 import { get, list, post } from './api.ts';
 import { giveName, visit, visitAs, workAt } from './browser.ts';
 import { now } from './clock.ts';
+import { evening, groupCode, openScanner, scan } from './door.ts';
 import { sell, untilListed } from './fixtures.ts';
 import { longTest } from './long.ts';
 import { invitationLink } from './team.ts';
+import { key, openTill, printed, tile } from './till.ts';
 
 const folder = fileURLToPath(new URL('../../../../docs/images/', import.meta.url));
 const isSaving = !!process.env.SAVE_SCREENSHOTS;
@@ -70,7 +72,7 @@ walk('the picture of the operators’ page', async () => {
 walk('the pictures of the staff pages', async () => {
   const { cinema, show } = await emptyDemoShow();
   await fill(show);
-  const { reference, tickets } = await sell(show.id, 2);
+  const { reference } = await sell(show.id, 2);
   await untilListed(cinema, ({ id, availability }) => id === show.id && availability.sold > 2);
   await post(`/v1/cinemas/${cinema.id}/vouchers`, { discount: { type: 'percent', value: 20 }, uses: 50 });
   await post(`/v1/cinemas/${cinema.id}/gift-cards`, { amount: 2500, paid_with: 'cash' });
@@ -91,20 +93,40 @@ walk('the pictures of the staff pages', async () => {
     await page.goto(address);
     await picture(page, name, page.locator(content));
   }
+});
 
-  await page.goto(`/staff/counter/${show.id}`);
-  await page.getByRole('spinbutton', { name: /^Adult/ }).fill('2');
-  await page.keyboard.press('Enter');
-  await page.getByRole('button', { name: 'To the payment' }).click();
-  await page.getByLabel('Received').fill('50');
-  await picture(page, 'counter', page.locator('#change strong'));
-
-  await page.setViewportSize(PHONE.viewport);
-  await page.goto(`/staff/door?show=${show.id}`);
-  const { token } = await get<{ token: string }>(`/v1/tickets/${tickets[0]!.id}`);
-  await page.getByLabel('Code of the booking').fill(token);
-  await page.keyboard.press('Enter');
+walk('the pictures of the door', async () => {
+  const { family, cinema } = await evening();
+  const page = await openScanner(cinema, 4, PHONE);
+  await scan(page, await groupCode(family));
+  await page.getByRole('checkbox', { name: 'C6' }).uncheck();
+  await picture(page, 'door-group', page.getByText('Admit 3 of 4'));
+  await page.getByText('Admit 3 of 4').click();
   await picture(page, 'door', page.getByText('Welcome'));
+});
+
+walk('the pictures of the till and its slips', async () => {
+  const { cinema, show } = await emptyDemoShow();
+  const page = await openTill(cinema, { colorScheme: 'light' });
+  await page.goto(`/staff/till?show=${show.id}`);
+  for (const name of ['Adult', 'Adult', 'Child']) await tile(page, name).first().click();
+  await page.locator('.tile.item').first().click();
+  await picture(page, 'counter', page.locator('.notes :enabled'));
+
+  await tile(page, 'New gift card').click();
+  for (const name of ['2', '5', 'Add to the basket']) await key(page, name).click();
+  await key(page, /in cash$/)
+    .last()
+    .click();
+  await printed(page, 'receipt');
+  await page.emulateMedia({ media: 'print' });
+  await page.setViewportSize({ width: 960, height: 540 });
+  // One slip of each kind, side by side.
+  await page.locator('#paper').evaluate(paper => {
+    for (const further of paper.querySelectorAll('.slip-ticket + .slip-ticket')) further.remove();
+    paper.style.cssText = 'display: grid; grid: auto / repeat(3, 72mm); justify-content: space-around; width: auto';
+  });
+  await picture(page, 'slips', page.locator('#paper'));
 });
 
 walk('the pictures of a distributor’s schedule and the shop', async () => {

@@ -69,6 +69,7 @@ test('an employee sets up the second factor that a company requires, signs in at
   await enter('Code from your app', codeOf(key, 1));
   await page.waitForURL('/staff/door');
 
+  await page.goto('/staff');
   await page.getByRole('link', { name: 'Account' }).click();
   await page.getByRole('button', { name: 'Turn off' }).click();
   await page.getByText('until you set up a new one').waitFor();

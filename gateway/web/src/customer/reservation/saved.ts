@@ -5,7 +5,7 @@ import { call, download } from '../../api/client.ts';
 import type { Reservation } from '../../api/types.ts';
 import { hasTestProvider } from './methods.ts';
 
-/** QR codes as `data:` URLs, by ticket id. */
+/** QR codes as `data:` URLs, by ticket id. The group's has the id of the reservation. */
 export type Codes = Record<string, string>;
 export interface Saved {
   reservation: Reservation;
@@ -16,16 +16,18 @@ const CACHE = 'tickets';
 const DAY_MS = 86_400_000;
 const addressOf = (id: string) => `/saved-tickets/${id}`;
 
-export async function loadCodes({ tickets }: Reservation): Promise<Codes> {
+export async function loadCodes({ id, tickets }: Reservation): Promise<Codes> {
+  const codes: Codes = {};
+  const load = async (key: string, address: string) => {
+    codes[key] = `data:image/svg+xml,${encodeURIComponent(await (await download(address)).text())}`;
+  };
   const valid = tickets.filter(ticket => ticket.status === 'valid');
-  return Object.fromEntries(
-    await Promise.all(
-      valid.map(async ({ id }) => {
-        const svg = await (await download(`/v1/tickets/${id}.svg`)).text();
-        return [id, `data:image/svg+xml,${encodeURIComponent(svg)}`];
-      }),
-    ),
-  );
+  await Promise.all([
+    ...valid.map(({ id }) => load(id, `/v1/tickets/${id}.svg?code=short`)),
+    // The tickets admit without it.
+    valid.length > 1 && load(id, `/v1/reservations/${id}/group-code?format=svg`).catch(() => undefined),
+  ]);
+  return codes;
 }
 
 /** Does nothing on insecure origins, where browsers offer no caches. */

@@ -5,7 +5,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { download } from '../../api/client.ts';
 import { now } from '../../api/clock.ts';
 import type { Reservation, Ticket } from '../../api/types.ts';
-import { isAnonymous, ticketTitle } from '../../order/places.ts';
+import { isAnonymous, seatList, ticketTitle } from '../../order/places.ts';
 import { booking as text } from '../../text/booking.ts';
 import { places } from '../../text/places.ts';
 import { Button } from '../../ui/button.tsx';
@@ -43,6 +43,18 @@ export function Tickets({ reservation, codes, isOffline, onChange }: Props) {
     <>
       {isOffline && <p class="notice">{text.offline}</p>}
       <ul class="tickets">
+        {valid.length > 1 && codes[reservation.id] && (
+          <li class="ticket valid">
+            <img src={codes[reservation.id]} alt={text.groupCode} width="272" height="272" />
+            <div>
+              <p>
+                <strong>{text.groupCode}</strong>
+              </p>
+              <p class="seat-name">{seatList(valid)}</p>
+              <p>{text.reference(reservation.reference)}</p>
+            </div>
+          </li>
+        )}
         {[...valid, ...others].map(ticket => (
           <TicketCard key={ticket.id} ticket={ticket} code={codes[ticket.id]} reservation={reservation} />
         ))}

@@ -61,6 +61,7 @@ export const booking: typeof en = {
   offline: 'Sie sind offline. Das sind die Tickets, die auf diesem Gerät gespeichert sind.',
   savedHere: 'Die Tickets sind auf diesem Gerät gespeichert und lassen sich auch ohne Verbindung vorzeigen.',
   seat: 'Platz',
+  groupCode: 'Ein Code für alle',
   code: seat => `QR-Code für Platz ${seat}`,
   reference: reference => `Buchung ${reference}`,
   ticketStatus: { valid: 'Gültig', admitted: 'Eingelassen', canceled: 'Storniert', refunded: 'Erstattet' },

@@ -62,6 +62,7 @@ export const booking = {
   offline: 'You are offline. These are the tickets saved on this device.',
   savedHere: 'The tickets are saved on this device and can be shown without a connection.',
   seat: 'Seat',
+  groupCode: 'One code for everybody',
   code: (seat: string) => `QR code of seat ${seat}`,
   reference: (reference: string) => `Booking ${reference}`,
   ticketStatus: { valid: 'Valid', admitted: 'Admitted', canceled: 'Canceled', refunded: 'Refunded' },

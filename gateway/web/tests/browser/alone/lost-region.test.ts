@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import type { Cinema } from '../../../src/api/types.ts';
 import { base, here, list, put, until } from '../api.ts';
 import { giveName, seat, visit, visitAs, workAt } from '../browser.ts';
+import { waitingPair } from '../door.ts';
 import { dayIn, newCinema, newShow } from '../fixtures.ts';
 import { isLong } from '../long.ts';
 import { canLose, kill } from '../platform.ts';
@@ -39,9 +40,9 @@ async function workWithout(cinema: Cinema): Promise<void> {
   const dialog = page.getByRole('dialog');
   for (const name of ['Open shift', 'Close shift']) {
     await page.getByRole('button', { name }).click();
-    await dialog.getByRole('textbox').fill('100');
+    await dialog.getByRole('textbox').first().fill('100');
     await dialog.getByRole('button', { name }).click();
-    await dialog.getByRole('textbox').waitFor({ state: 'detached' });
+    await dialog.getByRole('textbox').first().waitFor({ state: 'detached' });
   }
   await dialog.getByRole('row', { name: /Difference/ }).waitFor();
 
@@ -61,6 +62,7 @@ test('a region is killed: its customers finish, a stranger buys, and its staff w
   const { name, display_name } = lost!;
   const cinema = await cinemaIn(name);
   await put(`/v1/cinemas/${cinema.id}/till`, { cash: 'shifts' });
+  const admitPair = await waitingPair(name);
   const operator = await visitAs('operator', '/operator');
   const customer = await visit(`/shows/${await newShow({ region: name })}`);
   await seat(customer, 'C', 3).click();
@@ -92,6 +94,7 @@ test('a region is killed: its customers finish, a stranger buys, and its staff w
     await chooseRegion(stranger, name);
     await buyFromHomePage(stranger, cinema);
     await workWithout(cinema);
+    await admitPair();
   } finally {
     // Also after a failure, because the other tests need all regions.
     await restart();
