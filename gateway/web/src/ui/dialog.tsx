@@ -9,7 +9,7 @@ interface Props {
   children: ComponentChildren;
 }
 
-/** A modal dialog that is open while it is rendered. Its first field gets the focus. */
+/** A modal dialog that is open while it is rendered. Its first field gets the focus, or else its content. */
 export function Dialog({ title, onClose, children }: Props) {
   const element = useRef<HTMLDialogElement>(null);
   const id = useId();
@@ -19,7 +19,8 @@ export function Dialog({ title, onClose, children }: Props) {
     dialog.showModal();
     // The browser would choose the button that closes.
     if (!dialog.querySelector('[autofocus]'))
-      dialog.querySelector<HTMLElement>(':is(input,select,textarea):enabled')?.focus();
+      for (const better of ['.dialog', ':is(input,select,textarea):enabled'])
+        dialog.querySelector<HTMLElement>(better)?.focus();
     return () => dialog.close();
   }, []);
   return (
@@ -34,7 +35,7 @@ export function Dialog({ title, onClose, children }: Props) {
         if (event.target === element.current) onClose();
       }}
     >
-      <div class="dialog">
+      <div class="dialog" tabIndex={-1}>
         <header>
           <h2 id={id}>{title}</h2>
           <button type="button" class="close" aria-label={ui.close} onClick={onClose}>
