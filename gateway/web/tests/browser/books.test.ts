@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { list, post, until } from './api.ts';
 import { visitAs, workAt } from './browser.ts';
 import { newCinema, newShow, sell } from './fixtures.ts';
+import { holdPrints, printed } from './till.ts';
 
 test('a shift pays out the cash of a canceled show, and its difference is in the file for the accountant', async () => {
   const cinema = await newCinema();
@@ -25,7 +26,7 @@ test('a shift pays out the cash of a canceled show, and its difference is in the
   const dialog = page.getByRole('dialog');
   const count = async (name: string, amount: string) => {
     await page.getByRole('button', { name }).click();
-    await dialog.getByRole('textbox').fill(amount);
+    await dialog.locator('input:focus').fill(amount);
     await dialog.getByRole('button', { name }).click();
   };
   await count('Open shift', '100');
@@ -40,7 +41,13 @@ test('a shift pays out the cash of a canceled show, and its difference is in the
 
   await page.goto('/staff/reports');
   await report.selectOption('shifts');
+  await page.evaluate(holdPrints);
+  await page.getByRole('button', { name: 'Print closing' }).click();
+  assert.match((await printed(page, 'closing')).join(), /Owed cash paid out-12,50.*Expected87,50/);
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'CSV with decimal comma' }).click();
-  assert.match(await text(await (await download).createReadStream()), /;100,00;87,50;87,00;-0,50;0,00;EUR;0,00;0\r\n$/);
+  assert.match(
+    await text(await (await download).createReadStream()),
+    /;100,00;87,50;87,00;-0,50;0,00;EUR;0,00;0;[^;]+;0,00;0,00;12,50(;0,00){5};;;0,00;0,00;0\r\n$/,
+  );
 });

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import type { GiftCode } from '../../src/api/types.ts';
@@ -5,6 +6,7 @@ import { post } from './api.ts';
 import { check } from './axe.ts';
 import { giveName, seat, visit, visitAs, workAt } from './browser.ts';
 import { newCinema, newShow } from './fixtures.ts';
+import { codeOn, holdPrints, printed } from './till.ts';
 
 test('a manager issues a gift card, and a customer pays with a voucher, that card and a bank card', async () => {
   const cinema = await newCinema();
@@ -18,6 +20,10 @@ test('a manager issues a gift card, and a customer pays with a voucher, that car
   await office.getByLabel('Amount in EUR').fill('6');
   await office.getByRole('button', { name: 'Issue gift card' }).click();
   const card = await office.locator('.new-code').textContent();
+  await office.evaluate(holdPrints);
+  await office.getByRole('button', { name: 'Print gift card' }).click();
+  await printed(office, 'gift-card');
+  assert.equal(await codeOn(office, 'gift-card'), card);
 
   const page = await visit(`/shows/${show}`);
   await seat(page, 'C', 3).click();

@@ -12,7 +12,7 @@ import { evening, groupCode, openScanner, scan } from './door.ts';
 import { sell, untilListed } from './fixtures.ts';
 import { longTest } from './long.ts';
 import { invitationLink } from './team.ts';
-import { key, openTill, printed, tile } from './till.ts';
+import { assertFits, key, openTill, printed, tile } from './till.ts';
 
 const folder = fileURLToPath(new URL('../../../../docs/images/', import.meta.url));
 const isSaving = !!process.env.SAVE_SCREENSHOTS;
@@ -112,6 +112,10 @@ walk('the pictures of the till and its slips', async () => {
   for (const name of ['Adult', 'Adult', 'Child']) await tile(page, name).first().click();
   await page.locator('.tile.item').first().click();
   await picture(page, 'counter', page.locator('.notes :enabled'));
+  await key(page, 'Seats').click();
+  await page.locator('.legend').waitFor();
+  await assertFits(page);
+  await key(page, 'Close').click();
 
   await tile(page, 'New gift card').click();
   for (const name of ['2', '5', 'Add to the basket']) await key(page, name).click();

@@ -26,13 +26,13 @@ export function Payment({ reservation, onBack, onPaid }: Props) {
   // During an upgrade, regions with the previous release send no `due`.
   const { id, total, due: exact = total } = reservation;
   const { currency } = exact;
-  const [method, setMethod] = useState<'cash' | 'card'>('cash');
+  const [method, setMethod] = useState<keyof typeof text.methods>('cash');
   const [token, setToken] = useState<TestCard>('tok_ok');
   const { data: options } = useLoad(
     () => call('get', '/v1/reservations/{id}/payment-options', { path: { id } }),
     [id, exact.amount],
   );
-  // Real cards at the counter would need a terminal.
+  // Real cards are charged on the terminal.
   const takesCards = !options || options.provider === 'test';
   const due = (method === 'cash' && options?.due_in_cash) || exact;
   const [typed, setTyped] = useState('');
@@ -53,7 +53,7 @@ export function Payment({ reservation, onBack, onPaid }: Props) {
 
   const { busy, problem, run } = useSubmit(async () => {
     if (method === 'cash' && change < 0) return;
-    const body = method === 'cash' ? { method } : { method, token };
+    const body = method === 'card' ? { method, token } : { method };
     const path = { id };
     let payment = await once(`pay.${id}`, body, key =>
       call('post', '/v1/reservations/{id}/payments', { path, body, key }),
@@ -79,8 +79,8 @@ export function Payment({ reservation, onBack, onPaid }: Props) {
       {due.amount !== exact.amount && <p class="hint">{text.rounded(money(exact))}</p>}
       <fieldset class="methods">
         <legend class="hidden">{text.method}</legend>
-        {(['cash', 'card'] as const)
-          .filter(name => name === 'cash' || takesCards)
+        {(['cash', 'terminal', 'card'] as const)
+          .filter(name => name !== 'card' || takesCards)
           .map(name => (
             <label key={name}>
               <input type="radio" name="method" checked={method === name} onChange={() => setMethod(name)} />{' '}
@@ -121,6 +121,8 @@ export function Payment({ reservation, onBack, onPaid }: Props) {
             )}
           </output>
         </>
+      ) : method === 'terminal' ? (
+        <p class="hint">{text.terminalHint}</p>
       ) : (
         <>
           <label for="card">{booking.card}</label>
@@ -138,7 +140,7 @@ export function Payment({ reservation, onBack, onPaid }: Props) {
       <Note problem={problem} />
       <p class="actions">
         <Button type="submit" primary busy={busy}>
-          {method === 'cash' ? text.takeCash : booking.pay(money(due))}
+          {{ cash: text.takeCash, terminal: text.approved, card: booking.pay(money(due)) }[method]}
         </Button>
         <Button onClick={onBack}>{text.back}</Button>
       </p>

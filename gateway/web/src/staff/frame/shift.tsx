@@ -1,5 +1,6 @@
 // Opens and closes shifts. The cashier counts first and sees the expected amount only afterwards.
 
+import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 
 import { call } from '../../api/client.ts';
@@ -8,11 +9,12 @@ import { books as text } from '../../text/books.ts';
 import { staff } from '../../text/staff.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
-import { Field } from '../../ui/field.tsx';
 import { useLoad, useSubmit } from '../../ui/hooks.ts';
 import { money } from '../../ui/money.ts';
+import { AmountField } from './amount-field.tsx';
 import { parseAmount } from './amounts.ts';
 import { Note } from './note.tsx';
+import { Print } from './print.tsx';
 
 /** Empty in a cinema without shifts. */
 export function ShiftBar({ cinema }: { cinema: string }) {
@@ -39,7 +41,7 @@ export function ShiftBar({ cinema }: { cinema: string }) {
       </p>
       {isOpening && (
         <Dialog title={text.openShift} onClose={() => setOpening(false)}>
-          <CountForm name="opening_float" currency={till.currency} action={text.openShift} send={open} />
+          <CountForm label={text.columns.opening_float} currency={till.currency} action={text.openShift} send={open} />
         </Dialog>
       )}
       {closing && (
@@ -53,43 +55,102 @@ export function ShiftBar({ cinema }: { cinema: string }) {
   );
 }
 
-export function CloseShift({ shift, onDone, onClose }: { shift: Shift; onDone: () => void; onClose: () => void }) {
+interface ShiftProps {
+  shift: Shift;
+  onDone: () => void;
+  onClose: () => void;
+}
+
+export function CloseShift({ shift, onDone, onClose, keypad }: ShiftProps & { keypad?: ComponentChildren }) {
+  const { currency } = shift.opening_float;
   const [closed, setClosed] = useState<Shift>();
+  const [terminal, setTerminal] = useState('');
+  const terminal_counted = parseAmount(terminal, currency);
   const close = async (counted: number) => {
-    setClosed(await call('post', '/v1/shifts/{id}/close', { path: { id: shift.id }, body: { counted } }));
+    const body = { counted, terminal_counted };
+    setClosed(await call('post', '/v1/shifts/{id}/close', { path: { id: shift.id }, body }));
     onDone();
   };
   return (
     <Dialog title={closed ? text.shiftClosed : text.closeShift} onClose={onClose}>
       {closed ? (
-        <div class="table" role="status">
-          <table>
-            <tbody>
-              {(['expected', 'rounding', 'counted', 'difference'] as const)
-                .filter(name => name !== 'rounding' || closed.rounding?.amount)
-                .map(name => (
-                  <tr key={name}>
-                    <th scope="row">{text.columns[name]}</th>
-                    <td class="number">{money(closed[name]!)}</td>
-                  </tr>
-                ))}
-            </tbody>
-          </table>
-        </div>
+        <Closing shift={closed} />
       ) : (
         <CountForm
-          name="counted"
+          label={text.columns.counted}
           hint={text.closingHint}
-          currency={shift.opening_float.currency}
+          currency={currency}
           action={text.closeShift}
           send={close}
-        />
+          keypad={keypad}
+          isIncomplete={!!terminal.trim() && terminal_counted === undefined}
+        >
+          <AmountField
+            label={text.terminalTotal}
+            currency={currency}
+            value={terminal}
+            onText={setTerminal}
+            hasKeypad={!!keypad}
+          />
+        </CountForm>
       )}
     </Dialog>
   );
 }
 
-export function CorrectFloat({ shift, onDone, onClose }: { shift: Shift; onDone: () => void; onClose: () => void }) {
+function Closing({ shift }: { shift: Shift }) {
+  const { data } = useLoad(() => call('get', '/v1/shifts/{id}', { path: { id: shift.id } }));
+  const { columns } = text;
+  const rows = [
+    [columns.expected, shift.expected],
+    [columns.rounding, !!shift.rounding?.amount && shift.rounding],
+    [columns.counted, shift.counted],
+    [columns.difference, shift.difference],
+    [columns.terminal_expected, !!data?.terminal_expected?.amount && data.terminal_expected],
+    [columns.terminal_difference, data?.terminal_difference],
+  ] as const;
+  return (
+    <>
+      <div class="table" role="status">
+        <table>
+          <tbody>
+            {rows.map(
+              ([name, amount]) =>
+                amount && (
+                  <tr key={name}>
+                    <th scope="row">{name}</th>
+                    <td class="number">{money(amount)}</td>
+                  </tr>
+                ),
+            )}
+          </tbody>
+        </table>
+      </div>
+      <div class="actions">
+        <PrintClosing id={shift.id} primary />
+      </div>
+    </>
+  );
+}
+
+export const PrintClosing = ({
+  id,
+  label = text.printClosing,
+  primary,
+}: {
+  id: string;
+  label?: string;
+  primary?: boolean;
+}) => (
+  <Print
+    label={label}
+    primary={primary}
+    autofocus={primary}
+    print={async () => (await import('../paper/closing.tsx')).printClosing(id)}
+  />
+);
+
+export function CorrectFloat({ shift, onDone, onClose }: ShiftProps) {
   const correct = async (opening_float: number) => {
     await call('patch', '/v1/shifts/{id}', { path: { id: shift.id }, body: { opening_float } });
     onDone();
@@ -97,37 +158,43 @@ export function CorrectFloat({ shift, onDone, onClose }: { shift: Shift; onDone:
   };
   return (
     <Dialog title={text.correctFloat} onClose={onClose}>
-      <CountForm name="opening_float" currency={shift.opening_float.currency} action={text.save} send={correct} />
+      <CountForm
+        label={text.columns.opening_float}
+        currency={shift.opening_float.currency}
+        action={text.save}
+        send={correct}
+      />
     </Dialog>
   );
 }
 
 interface CountProps {
-  name: 'opening_float' | 'counted';
+  label: string;
   hint?: string;
   currency: string;
   action: string;
-  send: (amount: number) => Promise<void>;
+  send: (amount: number) => Promise<void> | void;
+  /** Further fields, and whether they prevent sending. */
+  children?: ComponentChildren;
+  isIncomplete?: boolean;
+  keypad?: ComponentChildren;
 }
 
-function CountForm({ name, hint, currency, action, send }: CountProps) {
+/** A form about one amount. */
+export function CountForm({ action, send, children, isIncomplete, keypad, ...field }: CountProps) {
   const [typed, setTyped] = useState('');
-  const amount = parseAmount(typed, currency);
-  const { busy, problem, run } = useSubmit(() => send(amount!));
+  const amount = parseAmount(typed, field.currency);
+  const { busy, problem, run } = useSubmit(async () => send(amount!));
   return (
     <form onSubmit={run}>
-      <Field
-        label={`${text.columns[name]} (${currency})`}
-        name={name}
-        hint={hint}
-        inputMode="decimal"
-        value={typed}
-        onText={setTyped}
-        required
-      />
-      <Note problem={problem} />
+      <div>
+        <AmountField {...field} value={typed} onText={setTyped} hasKeypad={!!keypad} />
+        {children}
+        <Note problem={problem} />
+      </div>
+      {keypad}
       <p class="actions">
-        <Button type="submit" primary busy={busy} disabled={amount === undefined}>
+        <Button type="submit" primary busy={busy} disabled={amount === undefined || isIncomplete}>
           {action}
         </Button>
       </p>

@@ -7,6 +7,7 @@ import { store, stored } from '../../api/storage.ts';
 import type { Cinema, GiftCode } from '../../api/types.ts';
 import { CodeNote, discountText } from '../../customer/reservation/code-dialog.tsx';
 import { giftCodes as text } from '../../text/gift-codes.ts';
+import { paper } from '../../text/paper.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
@@ -16,7 +17,9 @@ import { ProblemPage } from '../../ui/problem.tsx';
 import { clockTime, shortDate } from '../../ui/time.ts';
 import { localTime } from '../frame/days.ts';
 import { Note } from '../frame/note.tsx';
+import { Print } from '../frame/print.tsx';
 import { mountStaff } from '../frame/staff-page.tsx';
+import { printGiftCard } from '../paper/gift-card.tsx';
 import { IssueCard, IssueVoucher } from './issue.tsx';
 
 const worth = ({ gift_card, voucher }: GiftCode) =>
@@ -145,6 +148,13 @@ function GiftCodes({ cinema }: { cinema: Cinema }) {
           <p class="new-code">{issued.code}</p>
           <p>{worth(issued)}</p>
           <p class="notice">{text.shownOnce}</p>
+          {issued.gift_card && (
+            <Print
+              primary
+              label={paper.printGiftCard}
+              print={() => printGiftCard({ cinema, card: { ...issued, ...issued.gift_card! } })}
+            />
+          )}
         </Dialog>
       )}
       {toReverse && (

@@ -72,7 +72,7 @@ function Published({ desk, show, isEditable }: { desk: Desk; show: Show; isEdita
       <Occupancy seats={show.availability} />
       <p class="actions">
         {isOnSale && (
-          <a class="button small" href={`/staff/counter/${id}`}>
+          <a class="button small" href={`/staff/till?show=${id}`}>
             {staff.sell}
           </a>
         )}

@@ -12,7 +12,7 @@ import { useLoad, useSubmit } from '../../ui/hooks.ts';
 import { money } from '../../ui/money.ts';
 import { dateAndTime, shortDate } from '../../ui/time.ts';
 import { Note } from '../frame/note.tsx';
-import { CloseShift, CorrectFloat } from '../frame/shift.tsx';
+import { CloseShift, CorrectFloat, PrintClosing } from '../frame/shift.tsx';
 import { isPlannerOfRegion } from '../frame/workplace.ts';
 import { type Column, isOfCinema, reportAddress, type ReportName, REPORTS, type Selection } from './book-reports.ts';
 import { figure } from './words.ts';
@@ -110,6 +110,10 @@ function Report({ selection }: { selection: Selection }) {
                       <>
                         <Button onClick={() => setClosing(row as unknown as Shift)}>{text.closeShift}</Button>{' '}
                         <Button onClick={() => setCorrecting(row as unknown as Shift)}>{text.correctFloat}</Button>
+                      </>
+                    ) : column === 'closed_at_local' ? (
+                      <>
+                        {cell(column, row[column])} <PrintClosing id={String(row.id)} />
                       </>
                     ) : (
                       cell(column, row[column])

@@ -140,7 +140,15 @@ test('an admin sets up a cinema, a customer buys a ticket, and an invited cashie
 
   const sidebar = cashier.getByRole('navigation', { name: 'Staff pages' }).getByRole('link');
   await sidebar.first().waitFor();
-  assert.deepEqual(await sidebar.allTextContents(), ['Overview', 'Door', 'Programme', 'Prices', 'Bookings']);
+  assert.deepEqual(await sidebar.allTextContents(), [
+    'Overview',
+    'Till',
+    'Door',
+    'Programme',
+    'Prices',
+    'Bookings',
+    'My PIN',
+  ]);
   await cashier.getByRole('searchbox', { name: 'Look up' }).fill('Ann Example');
   const found = cashier.getByRole('dialog').getByRole('link', { name: /Ann Example/ });
   await until(async () => {

@@ -1,0 +1,43 @@
+import { download } from '../../api/client.ts';
+import type { Reservation } from '../../api/types.ts';
+import { orderedCategory } from '../../order/lines.ts';
+import { isAnonymous, seatLabel } from '../../order/places.ts';
+import { paper as text } from '../../text/paper.ts';
+import { money } from '../../ui/money.ts';
+import { dotted, showFacts } from '../../ui/show-facts.tsx';
+import { clockTime, longDate } from '../../ui/time.ts';
+import { Code } from './parts.tsx';
+import { printSlips } from './printer.tsx';
+
+/** A slip for each valid ticket. */
+export function ticketSlips({ show, seats, tickets, reference, breakdown, total }: Reservation) {
+  const valid = tickets.filter(({ status }) => status === 'valid');
+  return Promise.all(
+    valid.map(async ({ id, seat: name }) => {
+      const svg = await (await download(`/v1/tickets/${id}.svg?code=short`)).text();
+      const seat = seats.find(({ seat }) => seat === name);
+      return (
+        <section key={id} class="slip-ticket">
+          <p>{show.cinema_name}</p>
+          <h1>{show.title}</h1>
+          <p>{dotted([show.age_rating?.label, ...showFacts(show)])}</p>
+          <div class="ruled">
+            <p>
+              {longDate(show.starts_at_local, total.currency)}
+              <strong>{clockTime(show.starts_at_local, total.currency)}</strong>
+            </p>
+            <p>
+              <b>{show.hall_name}</b>
+              <strong>{isAnonymous(name) ? seatLabel(name) : text.seat(name)}</strong>
+            </p>
+          </div>
+          <Code svg={svg} />
+          <p>{seat && dotted([orderedCategory(seat.category, breakdown), money(seat.price)])}</p>
+          <p>{text.booking(reference)}</p>
+        </section>
+      );
+    }),
+  );
+}
+
+export const printTickets = async (reservation: Reservation) => printSlips(await ticketSlips(reservation));
