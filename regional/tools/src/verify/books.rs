@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use common::ShowId;
+use common::{PaymentId, RefundId, ShowBound, ShowId};
 use engine::journal::{Journal, JournalError};
 use jiff::{SignedDuration, Timestamp};
 use show::Claim;
@@ -34,7 +34,12 @@ impl Books {
         }
     }
 
-    pub async fn compare(self, stores: &[Store]) -> anyhow::Result<Vec<Breach>> {
+    /// `of_baskets` are debits that were compared with their days.
+    pub async fn compare(
+        self,
+        stores: &[Store],
+        of_baskets: &BTreeSet<PaymentId>,
+    ) -> anyhow::Result<Vec<Breach>> {
         let mut breaches = Vec::new();
         for (id, claims) in self.claims {
             // Other regions than these may store the book. A journal that does not fold is reported already.
@@ -53,7 +58,10 @@ impl Books {
             });
             let known: BTreeSet<_> = known.collect();
             for (payment, debit) in &book.debits {
-                if matches!(debit, Debit::Taken { .. })
+                // The day of a basket that was undone can be archived before its show.
+                let undone = book.refunds.get(&RefundId::within(payment.show(), payment.own()));
+                if matches!(debit, Debit::Taken { amount, .. } if undone != Some(amount))
+                    && !of_baskets.contains(payment)
                     && !known.contains(payment)
                     && payment.created_at() < self.started_at - YOUNG
                     && newest(stores, payment.show()).await?.is_some()

@@ -46,6 +46,8 @@ pub enum Rule {
     Registry,
     /// A snapshot is not what the journal folds to.
     Snapshot,
+    /// A basket is sold in part, twice, or not as its day has decided.
+    Basket,
 }
 
 impl Rule {
@@ -56,7 +58,7 @@ impl Rule {
             Self::Chain | Self::Gap | Self::Head | Self::Committed | Self::Undecodable => Some("S2"),
             Self::Ballot => Some("S3"),
             Self::Prefix => Some("S4"),
-            Self::Payment => Some("S5"),
+            Self::Payment | Self::Basket => Some("S5"),
             Self::ReadModel | Self::Orphan => Some("S6"),
             Self::KeyTwice => Some("S7"),
             Self::Time | Self::Fold | Self::Archived | Self::Ticket | Self::Registry | Self::Snapshot => None,
@@ -72,6 +74,7 @@ impl From<Fault> for Rule {
             Fault::Payment | Fault::StartedTwice => Self::Payment,
             Fault::KeyTwice => Self::KeyTwice,
             Fault::Ticket => Self::Ticket,
+            Fault::Basket => Self::Basket,
         }
     }
 }

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use common::ShowId;
+use common::{CinemaId, ShowId};
 use engine::journal::chain;
 use engine::journal::snapshots::checksum;
 use futures::TryStreamExt;
@@ -66,6 +66,7 @@ pub(super) fn place(ballot: Triple) -> Triple {
 
 /// The result of checking one show.
 pub(super) struct Checked {
+    pub id: ShowId,
     pub entries: u64,
     pub archived: bool,
     /// The read models had not caught up, so they were not compared.
@@ -78,6 +79,8 @@ pub(super) struct Checked {
     /// The books that the journal is or uses, and what the journal states about each.
     pub claims: BTreeMap<ShowId, Vec<Claim>>,
     pub transfers: Vec<TransferClaim>,
+    /// The business days of the baskets that the journal names.
+    pub days: Vec<(CinemaId, ShowId)>,
 }
 
 /// Reads the head alone. None if the store has no head of the show.
@@ -288,7 +291,7 @@ impl<'a> Reading<'a> {
         self.head_fits();
         let archived = self.head.is_archived();
         let mut behind = false;
-        let (mut claims, mut transfers) = (BTreeMap::new(), Vec::new());
+        let (mut claims, mut transfers, mut days) = (BTreeMap::new(), Vec::new(), Vec::new());
         let fold = self.fold.take().filter(|_| !archived);
         if let Some(id) = fold.as_ref().and_then(|fold| fold.state.as_ref()).map(JournalState::id)
             && id != self.show
@@ -313,6 +316,7 @@ impl<'a> Reading<'a> {
             }
             let facts = &state.plan.facts;
             transfers = TransferClaim::all_of(&state);
+            days.extend(ledger.days().into_iter().map(|day| (facts.cinema, day)));
             claims = Claim::by_book(&state);
             if state.book.is_some() {
                 claims.entry(facts.cinema.book()).or_default();
@@ -326,8 +330,9 @@ impl<'a> Reading<'a> {
                 self.report_models_beyond_the_end();
             }
         }
-        let Self { findings, entries, ahead, hash_at, .. } = self;
+        let Self { show, findings, entries, ahead, hash_at, .. } = self;
         Ok(Checked {
+            id: show,
             entries,
             archived,
             behind,
@@ -336,6 +341,7 @@ impl<'a> Reading<'a> {
             hash_at,
             claims,
             transfers,
+            days,
         })
     }
 

@@ -5,6 +5,7 @@
 //! Invariant: every defect becomes a [`Breach`] with its show and entry; only a store that cannot be read is
 //! an error.
 
+mod baskets;
 mod books;
 mod breach;
 mod drawers;
@@ -85,6 +86,7 @@ pub async fn verify(stores: &[Store], read: impl Fn(&[Breach])) -> anyhow::Resul
     }
     let mut transfers = std::collections::BTreeSet::<show::exchange::TransferClaim>::new();
     let mut books = books::Books::new(clock::now());
+    let mut days = baskets::Days::default();
     let (pauses, mut after) = (AtomicU32::new(PAUSES), None);
     loop {
         let (page, more) = next_page(stores, after).await?;
@@ -93,6 +95,7 @@ pub async fn verify(stores: &[Store], read: impl Fn(&[Breach])) -> anyhow::Resul
             .boxed_local();
         while let Some(of_show) = checked.try_next().await? {
             of_show.checked.iter().for_each(|(_, checked)| books.add(checked));
+            of_show.checked.iter().for_each(|(_, checked)| days.add(checked));
             transfers
                 .extend(of_show.checked.iter().flat_map(|(_, checked)| checked.transfers.iter().copied()));
             report.add(of_show, &read);
@@ -109,7 +112,9 @@ pub async fn verify(stores: &[Store], read: impl Fn(&[Breach])) -> anyhow::Resul
         report.add_breaches(breaches);
     }
     report.add_breaches(exchanges::compare(transfers, stores).await?);
-    report.add_breaches(books.compare(stores).await?);
+    let (breaches, debits) = days.compare(stores).await?;
+    report.add_breaches(breaches);
+    report.add_breaches(books.compare(stores, &debits).await?);
     report.breaches.sort_by(|a, b| (&a.region, a.show, a.seq).cmp(&(&b.region, b.show, b.seq)));
     Ok(report)
 }

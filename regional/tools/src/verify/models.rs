@@ -187,6 +187,9 @@ struct Rest<'a> {
     /// The amount due of a held reservation, if it is not the total.
     #[serde(skip_serializing_if = "Option::is_none")]
     due: Option<i64>,
+    /// For a payment at the counter.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    kept: bool,
     /// The reservations before and after an exchange.
     #[serde(skip_serializing_if = "Option::is_none")]
     from: Option<ReservationId>,
@@ -218,6 +221,7 @@ fn rest(show: &Show, reservation: &WithId<'_, Reservation>) -> String {
         tiers: reservation.terms().and_then(|terms| terms.refund_tiers.as_deref()),
         h: reservation.order.as_ref().and_then(|order| order.handed_out_at),
         due: (is_held && due != reservation.total_minor()).then_some(due),
+        kept: reservation.pays_at_counter,
         from: show.trade_in(reservation).map(|old| old.reservation),
         to: show.successor(reservation),
     };

@@ -1,5 +1,6 @@
 //! Damages stores on purpose: each damage must be reported with its show and rule, and nothing else may be.
 
+mod baskets;
 mod money;
 mod records;
 mod snapshots;
