@@ -23,6 +23,7 @@ pub async fn walk(world: Arc<World>) {
     let admin = world.staff("admin", None).await;
     let show = create_show(&mut examples, &admin).await;
     sell(&mut examples, &world, &admin, &show).await;
+    use_till(&mut examples, &world, &admin, &show).await;
     use_account(&mut examples, &world).await;
     use_second_factor(&mut examples, &world).await;
     manage_team(&mut examples, &world, &admin).await;
@@ -164,6 +165,7 @@ async fn create_show(examples: &mut Examples, admin: &Client) -> String {
 async fn keep_books(examples: &mut Examples, admin: &Client, cinema: &str) {
     let shift = text(&examples.send(admin, "open_shift", cinema, &[]).await, "id");
     examples.send(admin, "correct_shift", &shift, &[]).await;
+    examples.send(admin, "move_cash", &shift, &[]).await;
     examples.send(admin, "close_shift", &shift, &[]).await;
     for report in
         ["sales", "distributor", "methods", "movements", "shifts", "unassigned_cash", "used_cancellations"]
@@ -215,6 +217,47 @@ async fn sell(examples: &mut Examples, world: &World, admin: &Client, show: &str
     })
     .await;
     examples.send(admin, "create_manual_refund", &payment, &[]).await;
+}
+
+async fn use_till(examples: &mut Examples, world: &World, admin: &Client, show: &str) {
+    let (anonymous, show) = (world.gateway(REGION), admin.get(&format!("/v1/shows/{show}")).await.ok(200));
+    let cinema = text(&show, "cinema_id");
+    let cashier = world.new_staff(REGION, json!([{"role": "employee", "region": REGION}])).await;
+    examples.send(&cashier.client, "set_pin", &cinema, &[]).await;
+    let code = text(&examples.send(admin, "add_device", &cinema, &[]).await, "code");
+    let secret = text(&examples.send(&anonymous, "enrol_device", "", &[("code", &code)]).await, "secret");
+    let secret = ("secret", secret.as_str());
+    examples.send(&anonymous, "list_device_cashiers", &cinema, &[secret]).await;
+    let session =
+        examples.send(&anonymous, "sign_in_at_device", &cinema, &[secret, ("cashier", &cashier.id)]).await;
+    let till = signed_in(&anonymous, &session);
+
+    let basket = text(&examples.send(&till, "quote_basket", &cinema, &[]).await, "basket_id");
+    examples.send(&till, "sell_basket", &format!("{cinema}/{basket}"), &[]).await;
+    let popcorn = json!({"items": [{"code": "popcorn", "quantity": 1}], "payment": {"cash": 1000}});
+    let basket = fixtures::sell_basket(&till, &cinema, popcorn).await;
+    examples.send(&till, "refund_basket", &format!("{cinema}/{basket}"), &[]).await;
+    for name in ["list_baskets", "mark_item", "look_up_ticket"] {
+        examples.send(&till, name, &format!("{cinema}/popcorn"), &[]).await;
+    }
+
+    // Only a show that begins soon admits at the cinema's door, and can be delayed.
+    let hall = fixtures::new_hall(admin, &cinema, 1, 4).await;
+    let soon = fixtures::show_body(&hall, &text(&show, "movie_id"), &fixtures::in_hours(1));
+    let soon = text(&admin.post_once("/v1/shows", soon).await.ok(201), "id");
+    let tickets = fixtures::ticket_tokens(admin, &fixtures::buy(admin, &soon, &["A1"]).await.0).await;
+    examples.send(&till, "create_check_in_at_cinema", &cinema, &[("ticket", &tickets["A1"])]).await;
+    examples.send(&till, "delay_show", &soon, &[]).await;
+    // Later journeys must not choose this show.
+    examples.send(admin, "cancel_show", &soon, &[]).await;
+    examples
+        .send(
+            &anonymous,
+            "sign_out_at_device",
+            &cinema,
+            &[secret, ("session_id", &text(&session, "session_id"))],
+        )
+        .await;
 }
 
 async fn use_account(examples: &mut Examples, world: &World) {

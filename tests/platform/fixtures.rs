@@ -97,6 +97,14 @@ pub async fn buy(customer: &Client, show: &str, seats: &[&str]) -> (Value, Value
     (reservation_now(customer, &text(&reservation, "id")).await, payment)
 }
 
+/// Sells a basket, and returns its id.
+pub async fn sell_basket(staff: &Client, cinema: &str, order: Value) -> String {
+    let baskets = format!("/v1/cinemas/{cinema}/baskets");
+    let id = text(&staff.post(&format!("{baskets}/quote"), order.clone()).await.ok(200), "basket_id");
+    staff.request(reqwest::Method::PUT, &format!("{baskets}/{id}")).json(order).await.ok(200);
+    id
+}
+
 /// The region that owns the show now.
 pub async fn owner(world: &World, show: &str) -> String {
     let operator = world.staff("operator", None).await;

@@ -2,7 +2,7 @@
 //! query, and expects a short 422 that names the field. A text or list without a limit fails. Called by the journey
 //! `bad-input`.
 
-use common::{CinemaId, GiftCodeId, PaymentId, ReservationId, ShiftId, ShowId, UserId, clock};
+use common::{BasketId, CinemaId, GiftCodeId, PaymentId, ReservationId, ShiftId, ShowId, UserId, clock};
 use reqwest::Method;
 use serde_json::{Map, Value, json};
 
@@ -84,6 +84,9 @@ fn with_ids(path: &str, show: &Show) -> String {
     };
     let path = path.replace("{user}", &UserId::new().to_string());
     let path = path.replace("{schedule}", &common::ReturnScheduleId::new().to_string());
+    let day = show.cinema.parse::<CinemaId>().unwrap().day(jiff::tz::Offset::UTC.to_datetime(now).date());
+    let path = path.replace("{basket}", &BasketId::new(day, now, 1).to_string());
+    let path = path.replace("{device}", &common::DeviceId::new().to_string()).replace("{code}", "popcorn");
     path.split('/').map(|part| if part.starts_with('{') { &id } else { part }).collect::<Vec<_>>().join("/")
 }
 

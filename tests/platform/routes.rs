@@ -65,6 +65,7 @@ struct RouteFixtures {
     show: Show,
     company: String,
     shift: String,
+    basket: String,
     owner: Person,
     reservation: String,
     payment: String,
@@ -147,9 +148,11 @@ async fn create_fixtures(world: &World) -> RouteFixtures {
     let shift = admin.post_once(&format!("{cinema}/shifts"), json!({"opening_float": 0})).await.ok(201);
     let owner = world.customer(REGION).await;
     let (paid, payment) = fixtures::buy(&owner.client, &show.id, &["A1"]).await;
+    let card = json!({"gift_cards": [{"amount": 500}], "payment": {"terminal": 500}});
     RouteFixtures {
         company: text(&admin.get(&cinema).await.ok(200), "company_id"),
         shift: text(&shift, "id"),
+        basket: fixtures::sell_basket(&admin, &show.cinema, card).await,
         reservation: text(&paid, "id"),
         payment: text(&payment, "id"),
         ticket: text(&list(&paid, "tickets")[0], "id"),
@@ -260,6 +263,9 @@ async fn fill_ids(
     };
     let mut parts = path.split('/').map(|part| match part.find('{') {
         Some(0) if part == "{user}" => fixtures.user.clone(),
+        Some(0) if part == "{basket}" => fixtures.basket.clone(),
+        Some(0) if part == "{code}" => "popcorn".to_owned(),
+        Some(0) if part == "{device}" => common::DeviceId::new().to_string(),
         // No such schedule exists, so no mail is sent.
         Some(0) if part == "{schedule}" => common::ReturnScheduleId::new().to_string(),
         // `{id}.svg` keeps its extension.
