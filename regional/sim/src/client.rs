@@ -47,6 +47,8 @@ fn needs_staff(command: &Command) -> bool {
         | Command::CancelItems(_)
         | Command::CheckIn(_)
         | Command::Exit(_)
+        | Command::ScanGroup(_)
+        | Command::KeepForCounter { .. }
         | Command::UndoScan(_)
         | Command::HandOutItems { .. }
         | Command::MoveSeats(_)
@@ -140,8 +142,15 @@ impl World {
     }
 
     fn choose(&mut self, no: u32, user: UserId) -> Option<(u8, &'static str, Option<Command>)> {
+        if self.setup.has_tills() {
+            return self
+                .choose_beside_tills(no, user)
+                .map(|(show, what, command)| (show, what, Some(command)));
+        }
         if self.day.is_some() {
-            let (show, what, command) = self.choose_purchase(no, user)?;
+            // Each client visits one company.
+            let journals = [0, 3, 6].map(|first| first + no as usize % 3);
+            let (show, what, command) = self.choose_purchase(journals, no, user)?;
             return Some((self.names.show(show)?, what, Some(command)));
         }
         let show = u8::try_from(self.chance.below(self.setup.shows.into())).unwrap_or(0);

@@ -38,7 +38,7 @@ impl Counts {
         *self.fixed.entry(what).or_default() += 1;
     }
 
-    fn add_named(&mut self, what: String) {
+    pub(crate) fn add_named(&mut self, what: String) {
         *self.named.entry(what).or_default() += 1;
     }
 

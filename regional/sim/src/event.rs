@@ -62,6 +62,7 @@ pub enum Event {
     /// The customer's bank rejects a pending payment, or opens or closes a dispute of a captured one.
     BankDecides(PaymentId),
     ForwardTimesOut(u64),
+    Till(crate::tills::TillEvent),
     Client(u32),
     /// A client's call ended without an answer.
     CallLost(u64),

@@ -15,7 +15,7 @@ use crate::leaders::ReplyTo;
 use crate::process::wall;
 use crate::world::World;
 
-const TIMEOUT: Ms = 3_000;
+pub const TIMEOUT: Ms = 3_000;
 
 /// A call without a response.
 pub struct Forwarded {
@@ -148,7 +148,7 @@ impl World {
         }
     }
 
-    fn reaches(&mut self, from: u8, to: ProcessRun) -> bool {
+    pub fn reaches(&mut self, from: u8, to: ProcessRun) -> bool {
         let now = self.now;
         self.is_open(Place::Region(from), Place::Region(to.at.region))
             && self.alive(to).is_some_and(|process| process.paused_until <= now)

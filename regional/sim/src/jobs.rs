@@ -345,6 +345,7 @@ impl World {
                 self.start_refund_job(run_id, show, refund, RefundSteps::settle());
             }
             self.reconcile_vouchers(run_id, show, now);
+            self.reconcile_baskets(run_id, show, now);
             self.compare_disputes(run_id, show);
             if found.called_off {
                 let command = Command::CancelRest { limit: 3, chance: self.chance32() };

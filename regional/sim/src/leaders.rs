@@ -64,6 +64,7 @@ pub enum ReplyTo {
     Call { call: u64, attempt: u32 },
     Job(u64),
     Forwarded(u64),
+    Basket(u64),
     Discard,
 }
 
@@ -416,9 +417,12 @@ impl World {
         groups.push(group(vec![led]));
         if state.is_none() {
             let facts = self.facts[usize::from(show)].clone();
-            match self.day.as_ref().filter(|_| facts.show.is_book()) {
-                Some(day) => {
-                    let opening = book_opening(&facts, &day.gift_cards[company_of(facts.show)]);
+            let balances = self
+                .day
+                .as_ref()
+                .map_or(&crate::tills::GIFT_CARDS[..], |day| &day.gift_cards[company_of(facts.show)]);
+            match facts.show.is_book().then(|| book_opening(&facts, balances)) {
+                Some(opening) => {
                     groups.extend(opening.into_iter().map(|event| group(vec![event])));
                 }
                 None if facts.show.holds_records() => {
@@ -462,6 +466,7 @@ impl World {
         match reply_to {
             ReplyTo::Discard => {}
             ReplyTo::Forwarded(id) => self.forward_returns(run_id, id, &response),
+            ReplyTo::Basket(attempt) => self.step_returns(run_id, attempt, response),
             ReplyTo::Job(job) => self.job_receives(run_id, job, response),
             ReplyTo::Call { call, attempt } => {
                 self.report_store(run_id.at, call, &response);

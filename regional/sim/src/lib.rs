@@ -27,6 +27,7 @@ mod request_choice;
 mod run;
 mod scripts;
 mod setup;
+mod tills;
 mod trace;
 mod truth;
 mod view;

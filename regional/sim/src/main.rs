@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
 
 use indicatif::{ProgressBar, ProgressStyle};
-use simulation::{Counts, Run, run};
+use simulation::{Counts, Emphasis, Run, run_with};
 
 /// The number of last lines that are printed of a failing seed's trace.
 const TAIL: usize = 60;
@@ -21,8 +21,16 @@ fn main() -> ExitCode {
     many(number("FIRST").unwrap_or(1), number("SEEDS").unwrap_or(2_000))
 }
 
+fn has_tills() -> bool {
+    std::env::var("TILLS").is_ok_and(|value| value == "1")
+}
+
+fn run(seed: u64, in_words: bool) -> Run {
+    run_with(seed, None, has_tills().then_some(Emphasis::Tills), in_words)
+}
+
 fn replay(seed: u64) -> ExitCode {
-    let run = run(seed, None, true);
+    let run = run(seed, true);
     for line in &run.words {
         println!("{line}");
     }
@@ -69,7 +77,7 @@ fn many(first: u64, seeds: u64) -> ExitCode {
                     if seed >= first + seeds {
                         return;
                     }
-                    let run = run(seed, None, false);
+                    let run = run(seed, false);
                     events.fetch_add(run.events, Ordering::Relaxed);
                     bar.inc(1);
                     let Ok(mut found) = found.lock() else { return };
@@ -90,7 +98,12 @@ fn many(first: u64, seeds: u64) -> ExitCode {
     for line in counts.lines() {
         println!("{line}");
     }
-    for missing in counts.missing() {
+    let never = if has_tills() {
+        counts.missing_at_tills()
+    } else {
+        counts.missing().into_iter().map(Into::into).collect()
+    };
+    for missing in never {
         println!("   never: {missing}");
     }
     let (rate, events) = (seeds as f64 / took, events.into_inner());
@@ -102,11 +115,11 @@ fn many(first: u64, seeds: u64) -> ExitCode {
         println!("seed {seed}: {why}");
     }
     println!("{} seeds failed; the end of the first one:", failed.len());
-    let run = run(*seed, None, true);
+    let run = run(*seed, true);
     for line in run.words.iter().skip(run.words.len().saturating_sub(TAIL)) {
         println!("{line}");
     }
     print_result(&run);
-    println!("replay: make sim SEED={seed}");
+    println!("replay: make sim SEED={seed}{}", if has_tills() { " TILLS=1" } else { "" });
     ExitCode::FAILURE
 }

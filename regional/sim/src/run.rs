@@ -19,6 +19,7 @@ use crate::provider::Provider;
 use crate::random::Random;
 use crate::registry::RegistryNode;
 use crate::setup::{self, Emphasis, Setup};
+use crate::tills::{self, TillEvent, Tills};
 use crate::trace::Trace;
 use crate::truth::Truth;
 use crate::view::{Names, View};
@@ -87,10 +88,15 @@ impl World {
         let homes = |no: u8| regions[usize::from(no) % regions.len()].clone();
         let mut facts: Vec<_> = if let Some(day) = &day {
             year::journals(&regions, day.is_upgrade, &mut chance)
+        } else if setup.has_tills() {
+            tills::journals(&regions, &mut chance)
         } else {
             (0..setup.shows).map(|no| setup::facts(no, &homes(no), &mut chance)).collect()
         };
-        if let Some(last) = facts.last_mut().filter(|_| day.is_none() && crate::records::has_records(seed)) {
+        if let Some(last) = facts
+            .last_mut()
+            .filter(|_| day.is_none() && !setup.has_tills() && crate::records::has_records(seed))
+        {
             last.show = last.cinema.journal();
         }
         let names = Names { shows: facts.iter().map(|facts| facts.show).collect(), regions: regions.clone() };
@@ -131,6 +137,7 @@ impl World {
             provider: Provider::default(),
             truths: (0..shows).map(|_| Truth::default()).collect(),
             reported_stores: Vec::new(),
+            tills: Tills::new(seed),
             history: Vec::new(),
             keys: BTreeMap::new(),
             counts: Counts::default(),
@@ -186,6 +193,9 @@ impl World {
         self.queue.push(1, Event::RegistryTick);
         self.queue.push(2_000, Event::Snapshot);
         self.plan_faults();
+        if self.setup.has_tills() {
+            self.plan_till_event((1_500, 2_500), TillEvent::NextCustomer);
+        }
     }
 
     /// Whether everything healed, every show serves and nothing is unsettled, or the time for this has
@@ -193,7 +203,7 @@ impl World {
     fn is_over(&self) -> bool {
         let Some(healed) = self.healed_at else { return false };
         if self.now > healed + HEALED_WITHIN {
-            let waits = if self.day.is_some() {
+            let waits = if self.day.is_some() || self.setup.has_tills() {
                 self.now < healed + DAY_SETTLED_WITHIN && self.unsettled().is_some()
             } else {
                 self.waits_for_a_bank()
@@ -237,9 +247,12 @@ impl World {
             }
             let mut held =
                 show.reservations.values().filter(|held| held.status == ReservationStatus::Reserved);
-            if let Some(held) = held.find(|held| show.paid_minor(held) > 0) {
+            if let Some(held) = held.find(|held| show.paid_minor(held) > 0 && !held.pays_at_counter) {
                 return Some(format!("{} is partly paid", held.id));
             }
+        }
+        if let Some(id) = self.unsettled_basket() {
+            return Some(format!("{id} is not finished, or its cashier has no answer"));
         }
         if let Some(id) = self.unsettled_dispute() {
             return Some(format!("the dispute of {id} is not settled"));
@@ -291,6 +304,9 @@ impl World {
             }
         }
         self.check_stores();
+        if self.setup.has_tills() {
+            self.check_tills();
+        }
         let history = self.recorded();
         if self.broken.is_none() {
             let verdict = history::check(&history);

@@ -79,12 +79,14 @@ pub enum Emphasis {
     /// The same with a defect, which the simulation must find: the caller that finds a show without a leader
     /// makes the attempt itself, so the attempt ends when the caller times out.
     TimeoutsCancel,
+    /// Any kinds, while tills sell baskets. Used only on request.
+    Tills,
 }
 
 impl Emphasis {
     fn kinds(self, chance: &mut Random) -> u64 {
         let of: &[u64] = match self {
-            Self::Anything => return chance.below(1 << 15),
+            Self::Anything | Self::Tills => return chance.below(1 << 15),
             Self::ReplicaSets => &[0, 1, 2, 3, 5, 11, 13, 13, 13],
             Self::RapidChanges => return 1 << 11 | 1 << 13,
             Self::UncommittedTails => &[0, 1, 2, 4, 5, 11, 14],
@@ -151,6 +153,18 @@ impl Setup {
             Emphasis::StaleTail => (3, 4, (20, 150)),
             Emphasis::LateAppend => (5, 6, (10, 60)),
             Emphasis::Timeouts | Emphasis::TimeoutsCancel => return self.timeouts(),
+            Emphasis::Tills => {
+                let (shows, page) = (crate::tills::JOURNALS, usize::MAX);
+                return Self {
+                    regions: 3,
+                    shows,
+                    pause: (3_000, 12_000),
+                    small_messages: false,
+                    page,
+                    upgraded_at: 0,
+                    ..self
+                };
+            }
             Emphasis::RapidChanges => {
                 return Self {
                     regions: 5,
@@ -192,6 +206,10 @@ impl Setup {
             slow_machine: Some((300, 600)),
             ..self
         }
+    }
+
+    pub fn has_tills(&self) -> bool {
+        self.emphasis == Emphasis::Tills
     }
 
     /// Whether an attempt to lead ends with the request that started it.

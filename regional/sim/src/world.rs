@@ -68,6 +68,7 @@ pub struct World {
     pub provider: Provider,
     pub truths: Vec<Truth>,
     pub reported_stores: Vec<crate::records::Reported>,
+    pub tills: crate::tills::Tills,
     pub history: Vec<Operation>,
     /// Every key that was ever used, by its text.
     pub keys: BTreeMap<String, [u8; 16]>,
@@ -176,6 +177,7 @@ impl World {
             Event::RefundEnds(refund) => self.refund_ends(refund),
             Event::BankDecides(payment) => self.bank_decides(payment),
             Event::ForwardTimesOut(id) => self.forward_times_out(id),
+            Event::Till(event) => self.till_event(event),
             Event::Client(client) => self.client_acts(client),
             Event::CallLost(call) => self.call_lost(call),
             Event::Snapshot => self.back_up(),

@@ -27,10 +27,14 @@ const TOKENS: [(u64, &str); 7] = [
 pub(super) type Choice = (ShowId, &'static str, Command);
 
 impl World {
-    /// The next command of a client. Each client visits one company.
-    pub(crate) fn choose_purchase(&mut self, client: u32, user: UserId) -> Option<Choice> {
-        let company = client as usize % 3;
-        let states = [self.truths[company].state.clone()?, self.truths[company + 3].state.clone()?];
+    /// The next command of a client. `journals` are two shows and their book.
+    pub(crate) fn choose_purchase(
+        &mut self,
+        journals: [usize; 3],
+        client: u32,
+        user: UserId,
+    ) -> Option<Choice> {
+        let states = [self.truths[journals[0]].state.clone()?, self.truths[journals[1]].state.clone()?];
         let shows = [states[0].as_show()?, states[1].as_show()?];
         let unpaid = shows.iter().find_map(|show| {
             let mut held =
@@ -45,7 +49,7 @@ impl World {
                     ChangeSeats { reservation, seats: vec![(self.last_row_seat(), None)], by_staff: false };
                 return Some((reservation.show(), "change seats", Command::ChangeSeats(change)));
             }
-            let book = self.truths[company + 6].show()?.book.as_ref()?;
+            let book = self.truths[journals[2]].show()?.book.as_ref()?;
             let codes: Vec<GiftCode> = book.codes.values().copied().collect();
             return self.choose_payment(client, reservation, &codes);
         }
@@ -64,7 +68,7 @@ impl World {
     }
 
     /// The best seats are elsewhere, so these are mostly free.
-    pub(super) fn last_row_seat(&mut self) -> String {
+    pub(crate) fn last_row_seat(&mut self) -> String {
         format!("H{}", self.chance.between(1, 12))
     }
 

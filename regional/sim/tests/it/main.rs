@@ -1,5 +1,6 @@
 //! The tests of the simulation, the history checker and the ledger. `TEST_LONG=1` selects their long forms.
 
+mod baskets;
 mod damaged;
 mod holds;
 mod money;
