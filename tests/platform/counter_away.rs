@@ -30,7 +30,7 @@ fn poster() -> Vec<u8> {
 }
 
 /// Repeats the request while regions change their parts.
-async fn succeed(request: Request) -> Response {
+pub async fn succeed(request: Request) -> Response {
     wait_until(&format!("a response to {request}"), DEADLINE, async || {
         let response = request
             .attempt()

@@ -1,5 +1,6 @@
-//! `global` is away for three lives of an access token, while a stranger and a customer buy and an operator drains a
-//! region. Then its database is restored from a backup, and every service still enforces a logout.
+//! `global` is away for three lives of an access token, while a stranger and a customer buy, a till opens, and an
+//! operator drains a region. Then its database is restored from a backup,
+//! and every service still enforces a logout.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -10,8 +11,10 @@ use tokio_util::sync::CancellationToken;
 
 use crate::check_in::part;
 use crate::client::{Client, text};
+use crate::fixtures::CHILD;
 use crate::services::{authenticated_request, order_with_certificate, platform_signing_key};
 use crate::stranger::Stranger;
+use crate::tills::device::Till;
 use crate::tokens::sign;
 use crate::upgrade::{Scenario, is_final, repeat_until};
 use crate::world::{World, kill, start, step, wait_until};
@@ -29,8 +32,10 @@ pub async fn walk(world: Arc<World>) {
     let (customer, show) = (run.customer.clone(), run.shows[0].clone());
     let (header, mut claims) = (part(customer.token(), 0), part(customer.token(), 1));
     let key = platform_signing_key(world, &header["kid"]).await;
+    let cinema = text(&customer.get(&format!("/v1/shows/{show}")).await.ok(200), "cinema_id");
+    let mut till = Box::pin(Till::enrol(world, &run.admin, &cinema)).await;
 
-    step("kills global; a customer buys for three token lives, and eu drains");
+    step("kills global; a customer buys for three token lives, a till signs in and sells, and eu drains");
     kill(world, "global", Some("global")).await;
     let stranger = Box::pin(Stranger::buy(world, &show, &customer)).await;
     // The token that `global` would have issued last. If all tokens were this short, they would expire during the
@@ -43,6 +48,10 @@ pub async fn walk(world: Arc<World>) {
         administer(world, "CREATE DATABASE earlier TEMPLATE marquee").await;
         tokio::time::sleep_until(end - 2 * TOKEN_LIFE).await;
         drain_eu(world, &run).await;
+        till.sign_in().await;
+        let tickets = json!([{"show_id": show, "seats": [{"seat": "H50", "category": "child"}]}]);
+        let basket = till.sell(&json!({"tickets": tickets, "payment": {"cash": 1000}})).await;
+        assert_eq!(basket["receipt"]["change"]["amount"], 1000 - CHILD);
         tokio::time::sleep_until(end).await;
         run.wait_for_sales().await;
         done.cancel();

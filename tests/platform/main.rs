@@ -56,6 +56,7 @@ mod services;
 #[path = "../api/snapshot.rs"]
 mod snapshot;
 mod stranger;
+mod tills;
 mod tokens;
 mod traces;
 mod tunnel;
@@ -80,7 +81,7 @@ macro_rules! journeys {
     };
 }
 
-/// The order matters: `services` and `operations` kill processes, and `journals` then verifies the data.
+/// The order matters: `services`, `operations` and `tills` kill processes, and `journals` then verifies the data.
 const JOURNEYS: &[(&str, Journey)] = journeys! {
     "selling" => selling::walk,
     "prices" => prices::walk,
@@ -100,6 +101,7 @@ const JOURNEYS: &[(&str, Journey)] = journeys! {
     "erasure" => erasure::walk,
     "services" => services::walk,
     "operations" => operations::walk,
+    "tills" => tills::walk,
     "journals" => journals::walk,
 };
 
