@@ -71,6 +71,7 @@ CORRECTIONS = [
         for version in (1, 2)
         for request, field, recorded, present in (
             (POLICIES, r"body\.version", 4, 5),
+            (POLICIES, r"body\.items", [], [{"role": "employee", "region": "*", "resource": "show", "action": "delay"}]),
             (POLICIES, r"body\.includes", [MANAGER], [MANAGER, OWNER]),
             (POLICIES, r"headers\.etag", policy_etag(4), policy_etag(5)),
             ("POST /v1/policies", r"headers\.etag", policy_etag(5), policy_etag(6)),

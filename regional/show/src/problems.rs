@@ -52,7 +52,7 @@ pub const CODES: &[ProblemCode] = &[
         &[409],
         "The seats cannot wait for payment at the counter: the cinema does not offer that online, the show \
          begins too soon, or they are part of an exchange.",
-        "Pay now.",
+        "Pay for the seats now.",
     ),
     ProblemCode::new(
         "counter-quota-reached",

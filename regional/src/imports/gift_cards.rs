@@ -63,6 +63,7 @@ pub(super) const FIELDS: &[Field] = &[
         ],
     )
     .required(),
+    Field::amount("used", &["used_amount", "amount_used", "redeemed", "spent", "eingelost", "verbraucht"]),
     Field::text("pin", &["pin_code", "security_code", "sicherheitscode"]),
     Field::text("currency", &["wahrung", "waehrung"]),
     Field::date(
@@ -152,6 +153,21 @@ fn read_all(
     (results, cards)
 }
 
+/// Beside a used amount, the other one is either what is left or what the card had at first.
+fn left_of(stated: i64, currency: Currency, row: &Row, report: &mut Report) -> Result<i64, Refusal> {
+    let Some(used) = row.amount("used", currency)?.filter(|used| *used != 0) else { return Ok(stated) };
+    let written = cell(row, "balance");
+    let text = format!("A card was partly used. Is {} what is left?", quoted(written));
+    let question = Question::new("used-card", "all", row.line, written, text)
+        .choice("is-left", "yes")
+        .choice("less-used", "no, subtract what was used");
+    Ok(if report.ask(question)? == "less-used" {
+        stated.saturating_sub(used.saturating_abs())
+    } else {
+        stated
+    })
+}
+
 /// A spreadsheet may have dropped its leading zeros, or older cards may have shorter PINs.
 fn short_pin(pin: &str, digits: usize, line: u64, report: &mut Report) -> Result<String, Refusal> {
     let filled = "0".repeat(digits - pin.len()) + pin;
@@ -208,6 +224,7 @@ fn read(
         return Err(LeftOut::refused("other-currency", reason));
     }
     let balance = row.amount("balance", currency)?.ok_or_else(|| missing("balance"))?;
+    let balance = left_of(balance, currency, row, report)?;
     if !(0..=currency.highest_price()).contains(&balance) {
         let reason =
             format!("the balance must be between 0 and {}", money(currency.highest_price(), currency));

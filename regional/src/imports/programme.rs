@@ -28,7 +28,7 @@ pub(super) const FIELDS: &[Field] = &[
     FILM.required(),
     Field::text("year", &["release_year", "jahr", "produktionsjahr"]),
     Field::text("format", &["dimension", "bildformat"]),
-    Field::text("attributes", &["features", "tags", "merkmale", "eigenschaften"]),
+    Field::text("attributes", &["features", "tags", "merkmale", "eigenschaften", "fassung"]),
     Field::text("audio_language", &["language", "audio", "sprache", "ton"]),
     Field::text("subtitle_language", &["subtitles", "subtitle", "subs", "untertitel"]),
     // Not `notes` or `comment`: those are often internal, and customers see this one.
@@ -69,7 +69,7 @@ pub(super) async fn import(
     caller: &CallerContext,
     rows: &[Row],
 ) -> Result<Vec<RowReport>, Problem> {
-    let schedule = Schedule::of(app, &import.cinema).await?;
+    let schedule = Schedule::of(app, &import.cinema, rows).await?;
     let mut reader = Reader { schedule, films: HashMap::new(), listed: BTreeMap::new() };
     let client = app.db().await?;
     for title in rows.iter().map(|row| cell(row, FILM.name)).filter(|title| !title.is_empty()) {

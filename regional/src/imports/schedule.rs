@@ -99,6 +99,20 @@ pub(super) struct Schedule {
     shows: BTreeMap<Timestamp, Vec<Planned>>,
     /// The names for which the report already says which hall they mean.
     explained: BTreeSet<String>,
+    may_lack_pm: bool,
+}
+
+/// The hour of a time such as `7:30`, which neither a leading zero nor "pm" places in the day.
+fn open_hour(written: &str) -> Option<i8> {
+    let (hour, rest) = written.split_once([':', '.'])?;
+    let is_bare = !hour.starts_with('0') && !rest.contains(['a', 'p', 'A', 'P', '.']);
+    hour.parse().ok().filter(|hour| is_bare && (1..=12).contains(hour))
+}
+
+/// Whether the file has a time such as `7:30`, and none that shows which clock it uses.
+fn may_lack_pm(rows: &[Row]) -> bool {
+    let times = rows.iter().map(|row| cell(row, TIME.name)).filter(|time| time.contains([':', '.']));
+    times.map(open_hour).collect::<Option<Vec<_>>>().is_some_and(|hours| hours.iter().any(|hour| *hour < 10))
 }
 
 /// Text that can be part of a question's id.
@@ -114,7 +128,7 @@ fn without_hall_word(name: &str) -> String {
 }
 
 impl Schedule {
-    pub async fn of(app: &App, cinema: &Cinema) -> Result<Self, Problem> {
+    pub async fn of(app: &App, cinema: &Cinema, rows: &[Row]) -> Result<Self, Problem> {
         records::catch_up(app, cinema.id).await?;
         app.projection_queue.caught_up().await;
         let client = app.db().await?;
@@ -137,6 +151,7 @@ impl Schedule {
             halls: halls.iter().map(|row| (HallId(row.get("id")), row.get("name"))).collect(),
             shows,
             explained: BTreeSet::new(),
+            may_lack_pm: may_lack_pm(rows),
         })
     }
 
@@ -169,7 +184,8 @@ impl Schedule {
             self.halls.iter().filter(|(_, name)| form(name) == wanted).collect()
         };
         let (equal, similar) = (named(fold), named(without_hall_word));
-        if let [(id, _)] = equal[..] {
+        let exact = named(str::to_owned);
+        if let ([(id, _)], _) | (_, [(id, _)]) = (&exact[..], &equal[..]) {
             return Ok(Some(*id));
         }
         if let [(id, name)] = similar[..] {
@@ -199,10 +215,20 @@ impl Schedule {
     pub fn starts_at(&self, row: &Row, report: &mut Report) -> Result<Timestamp, Refusal> {
         let missing = |what: &str| Refusal::new("missing-value", format!("the {what} is missing"));
         let mut date = row.date(DATE.name)?.ok_or_else(|| missing("date"))?;
-        let (time, column) = match row.time(TIME.name)? {
+        let (mut time, column) = match row.time(TIME.name)? {
             Some(time) => (time, TIME.name),
             None => (row.time(DATE.name)?.ok_or_else(|| missing("time"))?, DATE.name),
         };
+        if self.may_lack_pm && column == TIME.name && time.hour() < 12 {
+            let (written, later) = (cell(row, column), time.wrapping_add(SignedDuration::from_hours(12)));
+            let text = format!("Which time is {}?", quoted(written));
+            let question = Question::new("half-of-day", time.hour(), row.line, written, text)
+                .choice("am", time.strftime("%H:%M").to_string())
+                .choice("pm", later.strftime("%H:%M").to_string());
+            if report.ask(question)? == "pm" {
+                time = later;
+            }
+        }
         let offset = row.offset(column);
         if column == TIME.name && offset.is_none() && time.hour() < NIGHT_ENDS_HOUR {
             let next = date.tomorrow().unwrap_or(date);

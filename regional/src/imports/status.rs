@@ -5,12 +5,17 @@ use tables::{Field, Refusal, Row, RowReport};
 
 use super::cells::{cell, quoted};
 
-pub(super) const FIELD: Field = Field::text("status", &["state", "zustand", "ticket_status", "card_status"]);
+pub(super) const FIELD: Field = Field::text(
+    "status",
+    &["state", "zustand", "ticket_status", "card_status", "active", "is_active", "aktiv"],
+);
 
 const VALID: &str = "valid active activated ok paid sold confirmed issued open unused scheduled published onsale public \
-    partiallyused partiallyredeemed gultig aktiv aktiviert bezahlt verkauft bestatigt offen geplant teileingelost";
+    partiallyused partiallyredeemed gultig aktiv aktiviert bezahlt verkauft bestatigt offen geplant teileingelost \
+    yes true ja wahr";
 const VOID: &str = "canceled cancelled void voided refunded blocked expired inactive disabled deleted used redeemed invalid \
-    lost stolen storniert storno erstattet gesperrt abgelaufen inaktiv geloscht eingelost entwertet ungultig abgesagt";
+    lost stolen storniert storno erstattet gesperrt abgelaufen inaktiv geloscht eingelost entwertet ungultig abgesagt \
+    no false nein falsch";
 
 pub(super) enum LeftOut {
     /// Nothing is wrong with the row, but there is nothing to import.

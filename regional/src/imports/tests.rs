@@ -280,3 +280,21 @@ async fn imported_cards_pay_in_the_company_and_are_not_filled_again() {
     let cashier = house.office.sign_in_from("203.0.113.9", "employee");
     assert_eq!(house.look_up(&cashier, "REX-0042").await.status, 200);
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn times_without_pm_and_partly_used_cards_are_asked_about() {
+    let (house, day) = (House::open().await, last_sunday(5));
+    let file = format!("date,time,hall,film,Fassung\n{day},7:30,Hall 1,Paper Moons,3D\n");
+    assert_eq!(outcomes(&house.import("programme", &file).await), ["open-question"]);
+    let settled = format!("{file}{day},20:00,Hall 1,Paper Moons,\n");
+    assert_eq!(outcomes(&house.import("programme?dry_run=true", &settled).await), ["created"; 2]);
+    let show = house.show(&house.import("programme?answers=half-of-day:pm", &file).await, 0).await;
+    assert_eq!(show["starts_at_local"], format!("{day}T19:30:00+02:00"));
+    assert_eq!(show["attributes"], json!(["3d"]));
+
+    let cards = "Code,Amount,Used,Active\nAB12345678,25,20,yes\nCD12345678,25,0,no\n";
+    assert_eq!(outcomes(&house.import("gift-cards", cards).await), ["open-question", "not-valid"]);
+    house.import("gift-cards?answers=used-card:less-used", cards).await;
+    let card = house.look_up(&house.office.sign_in("employee"), "AB12345678").await;
+    assert_eq!(card.body["gift_card"]["balance"]["amount"], 500);
+}

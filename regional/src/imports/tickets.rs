@@ -155,7 +155,7 @@ struct Sold<'a> {
 }
 
 pub(super) async fn import(app: &App, import: &mut Import, rows: &[Row]) -> Result<Vec<RowReport>, Problem> {
-    let mut schedule = Schedule::of(app, &import.cinema).await?;
+    let mut schedule = Schedule::of(app, &import.cinema, rows).await?;
     let barcodes = Codes::of(rows, "barcode");
     let (mut results, mut by_show) = (Vec::new(), BTreeMap::<(ShowId, Timestamp), Vec<Sold<'_>>>::new());
     for row in rows {

@@ -82,11 +82,11 @@ walk('the pictures of the staff pages', async () => {
   await picture(page, 'programme', page.locator('.block', { hasText: show.title }));
 
   const pages = [
-    ['hall', `/staff/halls/${show.hall_id}`, '.plan', 720],
+    ['hall', `/staff/halls/${show.hall_id}`, '.plan', 1400],
     ['prices', '/staff/prices', 'text=Rule 1', 1500],
     ['booking', `/staff/bookings?reference=${reference}`, '.payments', 960],
     ['gift-cards', '/staff/gift-codes', 'text=20% off a ticket', 940],
-    ['reports', '/staff/reports', '.takings .share', 720],
+    ['reports', '/staff/reports', '.takings .share', 900],
   ] as const;
   for (const [name, address, content, height] of pages) {
     await page.setViewportSize({ ...DESK.viewport, height });

@@ -25,9 +25,7 @@ export function Change({ by, inPoints }: { by: number | undefined; inPoints?: bo
   return (
     <span class="change">
       <span aria-hidden="true">{by > 0 ? '▲ ' : by < 0 && '▼ '}</span>
-      {inPoints
-        ? text.points(figure(100 * by, options))
-        : figure(by, { ...options, style: 'percent' })}
+      {inPoints ? text.points(figure(100 * by, options)) : figure(by, { ...options, style: 'percent' })}
     </span>
   );
 }

@@ -38,6 +38,7 @@ const fields: Record<string, string> = {
   status: 'Status',
   code: 'Code',
   balance: 'Balance',
+  used: 'Used amount',
   pin: 'PIN',
   currency: 'Currency',
   expires: 'Valid until',
@@ -56,12 +57,16 @@ const fields: Record<string, string> = {
 const asked: Sentences = {
   'short-pin': pin => `The PIN ${pin} is shorter than most. What is printed on the card?`,
   'moved-show': time => `A show at ${time} has changed its hall. Which halls does the file name?`,
+  'half-of-day': time => `Which time is “${time}”?`,
+  'used-card': amount => `A card was partly used. Is “${amount}” what is left?`,
   'night-show': time => `A show after midnight is listed as ${time}. When does it start?`,
 };
 
 const choices: Sentences = {
   'present-halls': () => 'The present ones',
   'earlier-halls': () => 'The earlier ones: leave these rows out',
+  'is-left': () => 'Yes',
+  'less-used': () => 'No, subtract what was used',
   'same-date': time => `${time}: the file has the calendar’s dates`,
   'next-date': time => `${time}: the file has the date of the evening before`,
   first: time => `${time}, before the clocks go back`,
