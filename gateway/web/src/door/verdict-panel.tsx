@@ -3,9 +3,9 @@ import { seatList } from '../order/places.ts';
 import { door as text } from '../text/door.ts';
 import { showFacts } from '../text/show-facts.ts';
 import { dotted } from '../ui/show-facts.tsx';
-import { clockTime, dateAndTime, instant } from '../ui/time.ts';
+import { dateAndTime, instant } from '../ui/time.ts';
 import type { Verdict } from './verdict.ts';
-import { categories } from './words.ts';
+import { categories, startOf } from './words.ts';
 
 /** On a phone, the camera's picture pushes the verdict off the screen. */
 export const reveal = (element: HTMLElement | null) => element?.scrollIntoView({ block: 'nearest' });
@@ -74,7 +74,7 @@ export function Film({ show }: { show: Show }) {
     <>
       <p>
         <strong>
-          {clockTime(show.starts_at_local)} {show.title}
+          {startOf(show)} {show.title}
         </strong>
       </p>
       {label && (

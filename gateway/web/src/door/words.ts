@@ -1,11 +1,15 @@
 // How the door names shows and tickets.
 
 import type { Show } from '../api/types.ts';
+import { delay } from '../text/delay.ts';
 import { categoryName } from '../ui/category.ts';
 import { clockTime } from '../ui/time.ts';
 import type { KnownTicket } from './verdict.ts';
 
-export const showLine = (show: Show): string => `${clockTime(show.starts_at_local)} ${show.title}, ${show.hall_name}`;
+export const startOf = ({ starts_at_local, delay_min }: Show): string =>
+  clockTime(starts_at_local) + (delay_min ? ` (${delay.late(delay_min)})` : '');
+
+export const showLine = (show: Show): string => `${startOf(show)} ${show.title}, ${show.hall_name}`;
 
 export const categoryLabel = (ticket: KnownTicket): string =>
   ticket.category_label ?? categoryName(ticket.category, undefined);

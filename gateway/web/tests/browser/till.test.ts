@@ -71,6 +71,12 @@ test('two adults for the next show and a popcorn are sold for cash and printed i
   await shows(dialog(page), /Booking.*Paid 25,00/);
   // Fails unless the door admits it.
   await post(`/v1/shows/${show}/check-ins`, { ticket, nonce: 'printed-ticket' });
+  await page.keyboard.press('Escape');
+  const group = { ticket: await codeOn(page, 'group'), all: true, nonce: 'printed-group' };
+  await post(`/v1/cinemas/${cinema.id}/check-ins`, group);
+  await key(page, 'Sales').click();
+  await key(page, /^Sale 1/).click();
+  await shows(dialog(page), /Already admitted.*Already admitted/);
 });
 
 test('a lost response, a reload, a lost request and a double tap never sell twice, and the till says what happened', async () => {
@@ -223,6 +229,8 @@ longTest('a refund whose response is lost opens again after a reload, and is mad
   const page = await openTill(cinema);
   await page.keyboard.type('333c');
   await enter(page, 'Cash', '10');
+  // A second Enter confirms no charge.
+  await page.keyboard.press('Enter');
   await shows(dialog(page), /Card terminal.*To pay 3,50/);
   await key(page, 'The terminal has approved').click();
   await printed(page, 'receipt');
@@ -237,7 +245,7 @@ longTest('a refund whose response is lost opens again after a reload, and is mad
   await key(page, 'Try again').click();
   assert.match((await printed(page, 'credit-note')).join(), /Total-4,50/);
   await key(page, 'Back').click();
-  await shows(dialog(page), '2 × Popcorn');
+  await shows(dialog(page), /2 × Popcorn.*9,00/);
 });
 
 longTest('the back office leads to the till, which takes a seat off sale and pays out a canceled show', async () => {

@@ -9,11 +9,30 @@ import { clockTime, longDate } from '../../ui/time.ts';
 import { Code } from './parts.tsx';
 import { printSlips } from './printer.tsx';
 
-/** A slip for each valid ticket. */
-export function ticketSlips({ show, seats, tickets, reference, breakdown, total }: Reservation) {
+/** The tickets admit without it, so its failure must not keep them from the printer. */
+async function groupSlip({ id, show, reference, total }: Reservation, count: number) {
+  const svg = await download(`/v1/reservations/${id}/group-code?format=svg`).then(
+    file => file.text(),
+    () => undefined,
+  );
+  return (
+    svg && (
+      <section key={id} class="slip-group">
+        <h1>{text.group(count)}</h1>
+        <p>{dotted([show.title, clockTime(show.starts_at_local, total.currency), show.hall_name])}</p>
+        <Code svg={svg} />
+        <p>{text.booking(reference)}</p>
+      </section>
+    )
+  );
+}
+
+/** A slip for each valid ticket, and one that admits them all. */
+export function ticketSlips(reservation: Reservation) {
+  const { show, seats, tickets, reference, breakdown, total } = reservation;
   const valid = tickets.filter(({ status }) => status === 'valid');
-  return Promise.all(
-    valid.map(async ({ id, seat: name }) => {
+  return Promise.all([
+    ...valid.map(async ({ id, seat: name }) => {
       const svg = await (await download(`/v1/tickets/${id}.svg?code=short`)).text();
       const seat = seats.find(({ seat }) => seat === name);
       return (
@@ -37,7 +56,8 @@ export function ticketSlips({ show, seats, tickets, reference, breakdown, total 
         </section>
       );
     }),
-  );
+    ...(valid.length > 1 ? [groupSlip(reservation, valid.length)] : []),
+  ]);
 }
 
 export const printTickets = async (reservation: Reservation) => printSlips(await ticketSlips(reservation));

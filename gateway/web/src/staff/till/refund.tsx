@@ -68,7 +68,11 @@ export function Refund({ desk, basket, body, onBack }: Props) {
           </p>
         ))}
         {!!done?.kept.length && <p class="notice bad">{text.partlyRefunded}</p>}
-        {preview.data === undefined && <Pending problem={preview.problem} />}
+        {preview.problem?.code === 'wrong-state' ? (
+          <p class="notice bad">{text.notRefundable}</p>
+        ) : (
+          preview.data === undefined && <Pending problem={preview.problem} />
+        )}
         {isUnknown ? <p class="notice bad">{text.refundUnknown}</p> : <Note problem={problem} />}
       </div>
       <p class="actions">

@@ -47,7 +47,12 @@ const linesOf = (basket: Basket): Line[] => [
       paid,
     })),
   ),
-  ...itemsOf(basket).map(({ code, label, quantity, paid }) => ({ key: code, label, quantity, paid })),
+  ...itemsOf(basket).map(({ code, label, quantity, paid, left }) => ({
+    key: code,
+    label,
+    quantity,
+    paid: quantity ? left : paid,
+  })),
   ...basket.gift_cards.map(({ id, amount, is_reversed }) => ({
     key: id,
     label: paper.giftCard,
@@ -55,6 +60,14 @@ const linesOf = (basket: Basket): Line[] => [
     paid: amount,
   })),
 ];
+
+/** The keys of the lines whose visitors have come in. */
+async function admittedOf({ tickets: parts }: Basket): Promise<string[]> {
+  const reads = parts.map(({ reservation_id: id }) => call('get', '/v1/reservations/{id}', { path: { id } }));
+  return (await Promise.all(reads)).flatMap(({ id, tickets }) =>
+    tickets.flatMap(({ status, seat }) => (status === 'admitted' ? id + seat : [])),
+  );
+}
 
 const refundOf = (basket: Basket, counts: Map<string, number>): NewBasketRefund => ({
   tickets: basket.tickets
@@ -105,6 +118,7 @@ function Sale({
 }) {
   const [counts, setCounts] = useState(new Map<string, number>());
   const lines = linesOf(basket);
+  const { data: admitted } = useLoad(() => admittedOf(basket));
   const payments = basket.receipt?.payments.map(({ method, amount }) => `${methodName(method)} ${money(amount)}`) ?? [];
   const isAnyChosen = [...counts.values()].some(Boolean);
   const wanted = isAnyChosen ? counts : new Map(lines.map(({ key, quantity }) => [key, quantity]));
@@ -119,6 +133,7 @@ function Sale({
               count={counts.get(line.key) ?? 0}
               onCount={count => setCounts(new Map(counts).set(line.key, count))}
             />
+            {admitted?.includes(line.key) && <span class="badge">{text.wasAdmitted}</span>}
           </li>
         ))}
       </ul>

@@ -16,7 +16,7 @@ import { allPages } from '../frame/lists.ts';
 import { Note } from '../frame/note.tsx';
 import { useEvery } from '../frame/use-every.ts';
 import { type Desk, REFRESH_MS } from './desk.ts';
-import { lineOf } from './draft.ts';
+import { EMPTY, lineOf } from './draft.ts';
 import { Paged } from './paged.tsx';
 
 /** For so long after its start, the queue is probably still for this show. */
@@ -52,6 +52,9 @@ export function useProgramme({ cinema, sold, draft }: Desk, first: Show | undefi
   useEffect(() => {
     if (sold && !sold.isPrinted) chooseDay(undefined);
   }, [sold?.basket.id]);
+  // Nor after a basket that was reserved or cleared.
+  const isBegun = draft !== EMPTY;
+  useEffect(() => (isBegun ? () => chooseDay(undefined) : undefined), [isBegun]);
   const time = useNow();
   const shows = data?.shows ?? [];
   const show =

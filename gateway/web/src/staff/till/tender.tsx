@@ -63,10 +63,18 @@ export function CashDialog({ desk }: { desk: Desk }) {
   );
 }
 
+const DOUBLE_PRESS_MS = 700;
+
 /** `cash` has been handed over for a part. */
 export function TerminalDialog({ desk, cash }: { desk: Desk; cash?: number | undefined }) {
   const due = desk.quote && Math.max(0, desk.quote.due.amount - (cash ?? 0));
   const { amount: terminal = 0, rest, field, format } = useTender(desk, due);
+  // This dialog replaces that for cash, so a second Enter or tap would confirm a charge that nobody has made.
+  const [isEarly, setEarly] = useState(cash !== undefined);
+  useEffect(() => {
+    const timer = setTimeout(() => setEarly(false), DOUBLE_PRESS_MS);
+    return () => clearTimeout(timer);
+  }, []);
   const submit = (event: Event) => {
     event.preventDefault();
     if (!rest) return desk.pay({ cash, terminal });
@@ -87,7 +95,7 @@ export function TerminalDialog({ desk, cash }: { desk: Desk; cash?: number | und
         </div>
         <Keypad currency={field.currency} />
         <p class="actions">
-          <Button type="submit" primary disabled={rest === undefined || rest < 0 || (!!cash && rest > 0)}>
+          <Button type="submit" primary disabled={isEarly || rest === undefined || rest < 0 || (!!cash && rest > 0)}>
             {counter.approved}
           </Button>
         </p>

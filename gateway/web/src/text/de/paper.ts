@@ -3,6 +3,7 @@ import type { paper as en } from '../en/paper.ts';
 export const paper: typeof en = {
   seat: name => `Platz ${name}`,
   booking: reference => `Buchung ${reference}`,
+  group: count => `Ein Code für alle ${count}`,
   giftCard: 'Geschenkkarte',
   giftCardHint: 'Zeigen Sie den Code an der Kasse, oder geben Sie ihn online ein. Er ist so viel wert wie Bargeld.',
   printGiftCard: 'Karte drucken',

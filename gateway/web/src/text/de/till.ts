@@ -84,6 +84,9 @@ export const till: typeof en = {
   byColleague: 'von jemand anderem verkauft',
   refundAll: 'Alles erstatten',
   refundChosen: 'Auswahl erstatten',
+  notRefundable:
+    'Nicht alles ist erstattbar, etwa eine benutzte Geschenkkarte. Gehen Sie zurück, und wählen Sie die übrigen Posten.',
+  wasAdmitted: 'Schon eingelassen',
   refundNow: 'Jetzt erstatten',
   goesBack: 'Das geht zurück',
   refunded: 'Erstattet',

@@ -3,6 +3,7 @@
 export const paper = {
   seat: (name: string) => `Seat ${name}`,
   booking: (reference: string) => `Booking ${reference}`,
+  group: (count: number) => `One code for all ${count}`,
   giftCard: 'Gift card',
   giftCardHint: 'Show this code at the counter, or enter it online. Keep it like cash.',
   printGiftCard: 'Print gift card',

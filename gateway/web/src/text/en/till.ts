@@ -85,6 +85,8 @@ export const till = {
   byColleague: 'sold by a colleague',
   refundAll: 'Refund everything',
   refundChosen: 'Refund these',
+  notRefundable: 'Not all of this can be refunded, such as a used gift card. Go back, and tick the other lines.',
+  wasAdmitted: 'Already admitted',
   refundNow: 'Refund now',
   goesBack: 'This goes back',
   refunded: 'Refunded',
