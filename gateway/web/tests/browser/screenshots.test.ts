@@ -127,7 +127,7 @@ walk('the pictures of the till and its slips', async () => {
   await page.setViewportSize({ width: 960, height: 540 });
   // One slip of each kind, side by side.
   await page.locator('#paper').evaluate(paper => {
-    for (const further of paper.querySelectorAll('.slip-ticket + .slip-ticket')) further.remove();
+    for (const further of paper.querySelectorAll('.slip-ticket + .slip-ticket, .slip-group')) further.remove();
     paper.style.cssText = 'display: grid; grid: auto / repeat(3, 72mm); justify-content: space-around; width: auto';
   });
   await picture(page, 'slips', page.locator('#paper'));
