@@ -29,6 +29,8 @@ pub(crate) const IMPORTED_FILE: &str = "films-imported";
 pub(crate) const PAST_DAYS: u32 = 14;
 /// Maximum number of concurrent requests.
 const PARALLEL: usize = 16;
+/// All cinemas publish at the same time, and on a busy machine their whole weeks would outlast the gateway's deadline.
+const SHOWS_AT_ONCE: usize = 12;
 /// The coming shows within this time have sales.
 const SOLD_AHEAD: SignedDuration = SignedDuration::from_hours(24);
 
@@ -126,7 +128,11 @@ async fn live_through(past: &Past, sites: &[Site], progress: &Progress) -> anyho
 impl Site {
     /// Publishes the shows, and sells tickets for those that start before `sold_until`. Returns the number of new shows.
     async fn open(&self, shows: Vec<Show>, sold_until: jiff::Timestamp) -> anyhow::Result<usize> {
-        let published = shows::publish(&self.staff, &self.venue, shows).await?;
+        let (mut shows, mut published) = (shows.into_iter().peekable(), Vec::new());
+        while shows.peek().is_some() {
+            let some = shows.by_ref().take(SHOWS_AT_ONCE).collect();
+            published.extend(shows::publish(&self.staff, &self.venue, some).await?);
+        }
         for (id, show) in &published {
             if !self.visitors.is_empty() && !show.is_draft && show.starts_at < sold_until {
                 sales::sell(&self.staff, &self.visitors, &self.venue, id, show).await?;
