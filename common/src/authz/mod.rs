@@ -7,10 +7,12 @@
 //! create.
 
 pub mod authority;
+mod authorized;
 pub mod claims;
 pub mod device;
 pub mod jwt;
 pub mod layer;
+mod permissions;
 pub mod policy;
 mod refusals;
 pub mod region_token;
@@ -18,7 +20,9 @@ pub mod scope;
 mod token_verifier;
 
 pub use authority::{Authority, TokenFault};
+pub use authorized::{Authorized, no_token};
 pub use claims::{Actor, Claims, RoleGrant};
-pub use layer::{Authorized, Permission, Permissions, enforce, no_token, one_order_only};
+pub use layer::{enforce, one_order_only};
+pub use permissions::{Permission, Permissions};
 pub use policy::{Inheritance, Policy, Rule};
 pub use scope::{Locator, Place};
