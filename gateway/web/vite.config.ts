@@ -1,13 +1,14 @@
 import { readdirSync } from 'node:fs';
-import { defineConfig, type Plugin } from 'vite';
+import { defineConfig, type EnvironmentOptions, type Plugin } from 'vite';
 
 import { gateway, gatewayAddress } from './dev/gateway.ts';
+import { environmentName, translate } from './dev/languages.ts';
 import { shell } from './dev/shell.ts';
 import { swagger } from './dev/swagger.ts';
+import { languages, staffLanguages } from './src/text/language.ts';
 
 const pages = readdirSync(new URL('pages', import.meta.url)).filter(name => name.endsWith('.html'));
 const isForStaff = (name: string) => name.startsWith('staff');
-const input = (wanted: (name: string) => boolean) => pages.filter(wanted).map(name => `pages/${name}`);
 const proxy = { '/v1': { target: gatewayAddress(), changeOrigin: false } };
 
 /**
@@ -46,9 +47,24 @@ function copySeatMap(): Plugin {
   };
 }
 
+/** One build of the wanted pages for each language. `PAGE_LANGUAGES=en,de` leaves out the others. */
+function builds(
+  group: string,
+  names: object,
+  isWanted: (page: string, language: string) => boolean,
+): [string, EnvironmentOptions][] {
+  return Object.keys(names)
+    .filter(language => language === 'en' || (process.env.PAGE_LANGUAGES?.includes(language) ?? true))
+    .map(language => {
+      const name = environmentName(group, language);
+      const input = pages.filter(page => isWanted(page, language)).map(page => `pages/${page}`);
+      return [name, { consumer: 'client', build: { emptyOutDir: name === 'client', rolldownOptions: { input } } }];
+    });
+}
+
 export default defineConfig({
   appType: 'custom',
-  plugins: [shell(), gateway(), plainImports(), copySeatMap(), swagger()],
+  plugins: [shell(), gateway(), plainImports(), translate(), copySeatMap(), swagger()],
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   server: { port: 9300, proxy },
   preview: { port: 9300, proxy },
@@ -57,6 +73,7 @@ export default defineConfig({
     target: ['chrome123', 'firefox128', 'safari17.5'],
     modulePreload: { polyfill: false },
     assetsInlineLimit: 0,
+    reportCompressedSize: false,
     rolldownOptions: {
       output: {
         // A page loads one script that all pages share, its own, and those that related pages share.
@@ -82,11 +99,12 @@ export default defineConfig({
   // Staff pages are a build of their own. In a common one, whatever they share with a customer page, such as the seat
   // map, would become one more file of that page.
   builder: {},
-  environments: {
-    client: { build: { rolldownOptions: { input: input(name => !isForStaff(name)) } } },
-    staff: {
-      consumer: 'client',
-      build: { emptyOutDir: false, rolldownOptions: { input: input(isForStaff) } },
-    },
-  },
+  environments: Object.fromEntries([
+    ...builds(
+      'client',
+      languages,
+      (name, language) => !isForStaff(name) && (language in staffLanguages || !name.startsWith('operator')),
+    ),
+    ...builds('staff', staffLanguages, isForStaff),
+  ]),
 });

@@ -3,8 +3,10 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { resolve } from 'node:path';
 import type { Connect, Plugin } from 'vite';
 
+import { htmlFile } from './languages.ts';
 import { matchRoute, preloadScript, regionOrigins, type Route } from './routes.ts';
 import { session } from './session.ts';
 
@@ -30,7 +32,10 @@ async function policyFor({ wasm, connect }: Route, policy: string): Promise<stri
   );
 }
 
-type Render = (file: string, address: string) => Promise<string>;
+type Render = (page: string, address: string, language: string) => Promise<string>;
+
+const wantedLanguage = ({ headers }: IncomingMessage): string =>
+  /\blanguage=(\w\w)/.exec(headers.cookie ?? '')?.[1] ?? /^\w\w/.exec(headers['accept-language'] ?? '')?.[0] ?? 'en';
 
 function pages(render: Render, policy?: string): Connect.NextHandleFunction {
   return async (request, response, next) => {
@@ -40,7 +45,7 @@ function pages(render: Render, policy?: string): Connect.NextHandleFunction {
     const wantsPage = route.status === undefined || (request.headers.accept ?? '').includes('text/html');
     if (request.method !== 'GET' || !wantsPage || /^\/(v1|docs)\b/.test(address)) return next();
     try {
-      const html = await render(`pages/${route.page}`, address);
+      const html = await render(route.page, address, wantedLanguage(request));
       const preload = await preloadScript(gatewayAddress(), route, id);
       response.writeHead(route.status ?? 200, {
         'content-type': 'text/html; charset=utf-8',
@@ -66,12 +71,18 @@ export function gateway(): Plugin {
       server.middlewares.use(sessions);
       // Without the security policy, because the development server uses inline scripts and styles.
       return () => {
-        server.middlewares.use(pages((name, address) => server.transformIndexHtml(`/${name}`, file(name), address)));
+        server.middlewares.use(
+          pages((name, address) => server.transformIndexHtml(`/pages/${name}`, file(`pages/${name}`), address)),
+        );
       };
     },
     configurePreviewServer(server) {
       server.middlewares.use(sessions);
-      server.middlewares.use(pages(async name => file(`dist/${name}`), POLICY));
+      const built: Render = async (name, _, language) => {
+        const path = (one: string) => resolve(server.config.build.outDir, htmlFile(name, one));
+        return readFileSync(path(existsSync(path(language)) ? language : 'en'), 'utf8');
+      };
+      server.middlewares.use(pages(built, POLICY));
     },
   };
 }

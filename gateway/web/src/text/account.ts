@@ -1,7 +1,5 @@
-import { account as de } from './de/account.ts';
-import { account as en } from './en/account.ts';
-import { language } from './language.ts';
+import { account } from './en/account.ts';
 import { addProblems } from './problems.ts';
 
-export const account = { en, de }[language];
+export { account };
 addProblems(account.byCode);

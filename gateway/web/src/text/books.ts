@@ -1,5 +1,1 @@
-import { books as de } from './de/books.ts';
-import { books as en } from './en/books.ts';
-import { language } from './language.ts';
-
-export const books = { en, de }[language];
+export { books } from './en/books.ts';

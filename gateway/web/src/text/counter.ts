@@ -1,5 +1,1 @@
-import { counter as de } from './de/counter.ts';
-import { counter as en } from './en/counter.ts';
-import { language } from './language.ts';
-
-export const counter = { en, de }[language];
+export { counter } from './en/counter.ts';

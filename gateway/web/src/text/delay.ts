@@ -1,5 +1,1 @@
-import { delay as de } from './de/delay.ts';
-import { delay as en } from './en/delay.ts';
-import { language } from './language.ts';
-
-export const delay = { en, de }[language];
+export { delay } from './en/delay.ts';

@@ -1,5 +1,1 @@
-import { films as de } from './de/films.ts';
-import { films as en } from './en/films.ts';
-import { language } from './language.ts';
-
-export const films = { en, de }[language];
+export { films } from './en/films.ts';

@@ -1,5 +1,1 @@
-import { foyer as de } from './de/foyer.ts';
-import { foyer as en } from './en/foyer.ts';
-import { language } from './language.ts';
-
-export const foyer = { en, de }[language];
+export { foyer } from './en/foyer.ts';

@@ -1,5 +1,1 @@
-import { halls as de } from './de/halls.ts';
-import { halls as en } from './en/halls.ts';
-import { language } from './language.ts';
-
-export const halls = { en, de }[language];
+export { halls } from './en/halls.ts';

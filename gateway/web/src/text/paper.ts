@@ -1,5 +1,1 @@
-import { paper as de } from './de/paper.ts';
-import { paper as en } from './en/paper.ts';
-import { language } from './language.ts';
-
-export const paper = { en, de }[language];
+export { paper } from './en/paper.ts';

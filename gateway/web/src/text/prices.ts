@@ -1,5 +1,1 @@
-import { prices as de } from './de/prices.ts';
-import { prices as en } from './en/prices.ts';
-import { language } from './language.ts';
-
-export const prices = { en, de }[language];
+export { prices } from './en/prices.ts';

@@ -1,8 +1,6 @@
-import { problems as de } from './de/problems.ts';
-import { problems as en } from './en/problems.ts';
-import { language } from './language.ts';
+import { problems } from './en/problems.ts';
 
-export const problems = { en, de }[language];
+export { problems };
 
 /** Adds the messages of one subject's error codes, so that pages without that subject need not load them. */
 export function addProblems(byCode: Record<string, string>): void {

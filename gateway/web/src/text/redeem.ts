@@ -1,5 +1,1 @@
-import { redeem as de } from './de/redeem.ts';
-import { redeem as en } from './en/redeem.ts';
-import { language } from './language.ts';
-
-export const redeem = { en, de }[language];
+export { redeem } from './en/redeem.ts';

@@ -1,8 +1,6 @@
-import { roles as de } from './de/roles.ts';
-import { roles as en } from './en/roles.ts';
-import { language } from './language.ts';
+import { roles } from './en/roles.ts';
 
-export const roles = { en, de }[language];
+export { roles };
 
 /** A role that the platform has added keeps its own name. */
 export const roleName = (role: string): string =>

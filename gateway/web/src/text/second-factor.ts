@@ -1,7 +1,5 @@
-import { secondFactor as de } from './de/second-factor.ts';
-import { secondFactor as en } from './en/second-factor.ts';
-import { language } from './language.ts';
+import { secondFactor } from './en/second-factor.ts';
 import { addProblems } from './problems.ts';
 
-export const secondFactor = { en, de }[language];
+export { secondFactor };
 addProblems(secondFactor.byCode);

@@ -1,5 +1,1 @@
-import { setUp as de } from './de/set-up.ts';
-import { setUp as en } from './en/set-up.ts';
-import { language } from './language.ts';
-
-export const setUp = { en, de }[language];
+export { setUp } from './en/set-up.ts';

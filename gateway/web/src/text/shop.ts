@@ -1,5 +1,1 @@
-import { shop as de } from './de/shop.ts';
-import { shop as en } from './en/shop.ts';
-import { language } from './language.ts';
-
-export const shop = { en, de }[language];
+export { shop } from './en/shop.ts';

@@ -3,7 +3,6 @@
 import { type ComponentType, render } from 'preact';
 
 import { resume } from '../api/session.ts';
-import { language } from '../text/language.ts';
 import { Footer, Navigation } from './frame.tsx';
 import { Toasts } from './toast.tsx';
 import { Waiting } from './waiting.tsx';
@@ -15,7 +14,6 @@ export function mount(Page: ComponentType): void {
 
 /** Saves new visitors a request. The page must call `resume` before it takes a visitor for a stranger. */
 export function mountWithoutSession(Page: ComponentType): void {
-  document.documentElement.lang = language;
   const fill = (id: string, Part: ComponentType) => {
     const host = document.getElementById(id)!;
     host.textContent = '';

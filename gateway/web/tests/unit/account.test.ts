@@ -27,7 +27,7 @@ test('a wrong password is shown at its field, and other problems stay as they ar
 });
 
 test('an account’s language is recognised with and without a country', () => {
-  assert.deepEqual(['de', 'de-AT', 'EN-gb', 'fr', 'den', ''].map(languageOf), [
+  assert.deepEqual(['de', 'de-AT', 'EN-gb', 'it', 'den', ''].map(languageOf), [
     'de',
     'de',
     'en',

@@ -3,7 +3,7 @@ import { useId, useState } from 'preact/hooks';
 import { call } from '../../api/client.ts';
 import type { User } from '../../api/types.ts';
 import { account as text } from '../../text/account.ts';
-import { type MailLanguage, mailLanguageOf, mailLanguages } from '../../text/mail-languages.ts';
+import { type Language, languageOf, languages } from '../../text/language.ts';
 import { Button } from '../../ui/button.tsx';
 import { useSubmit } from '../../ui/hooks.ts';
 import { EmailField, NameField } from '../../ui/person-fields.tsx';
@@ -14,7 +14,7 @@ import { ConfirmationField, useConfirmed } from './confirmation.tsx';
 export function Profile({ user, onChange }: { user: User; onChange: (user: User) => void }) {
   const [name, setName] = useState(user.name);
   const [email, setEmail] = useState(user.email ?? '');
-  const known = mailLanguageOf(user.language ?? '');
+  const known = languageOf(user.language ?? '');
   const [language, setLanguage] = useState(known);
   const languageId = useId();
   const isNewEmail = email.trim() !== user.email;
@@ -51,10 +51,10 @@ export function Profile({ user, onChange }: { user: User; onChange: (user: User)
           <select
             id={languageId}
             value={language ?? ''}
-            onChange={event => setLanguage(event.currentTarget.value as MailLanguage)}
+            onChange={event => setLanguage(event.currentTarget.value as Language)}
           >
             {!language && <option value="">{text.noLanguage}</option>}
-            {Object.entries(mailLanguages).map(([code, name]) => (
+            {Object.entries(languages).map(([code, name]) => (
               <option key={code} value={code} lang={code}>
                 {name}
               </option>

@@ -2,8 +2,7 @@ import { once } from '../../api/attempt.ts';
 import { call } from '../../api/client.ts';
 import type { Cinema } from '../../api/types.ts';
 import { books } from '../../text/books.ts';
-import { language } from '../../text/language.ts';
-import { mailLanguages } from '../../text/mail-languages.ts';
+import { language, languages } from '../../text/language.ts';
 import { returns as text } from '../../text/returns.ts';
 import { staff } from '../../text/staff.ts';
 import { Button } from '../../ui/button.tsx';
@@ -107,7 +106,7 @@ export function ReturnForm({ cinema, today, schedule, onSaved, onReload, onClose
         <div class="fields">
           <SelectField
             label={text.language}
-            options={[['', text.usualLanguage], ...Object.entries(mailLanguages)]}
+            options={[['', text.usualLanguage], ...Object.entries(languages)]}
             {...form.field('language')}
           />
           <SelectField

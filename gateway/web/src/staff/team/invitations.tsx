@@ -3,8 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { call } from '../../api/client.ts';
 import { Problem } from '../../api/problem.ts';
 import type { components } from '../../api/schema.d.ts';
-import { language as pageLanguage } from '../../text/language.ts';
-import { mailLanguages } from '../../text/mail-languages.ts';
+import { language as pageLanguage, languages } from '../../text/language.ts';
 import { team } from '../../text/team.ts';
 import { Dialog } from '../../ui/dialog.tsx';
 import { type Loaded, useSubmit } from '../../ui/hooks.ts';
@@ -57,7 +56,7 @@ export function Invite({ company, offer, onSent, onClose }: InviteProps) {
           maxLength={254}
         />
         <RolesField {...form.field('roles')} offer={offer} />
-        <SelectField {...form.field('language')} label={text.language} options={Object.entries(mailLanguages)} />
+        <SelectField {...form.field('language')} label={text.language} options={Object.entries(languages)} />
       </Form>
     </Dialog>
   );

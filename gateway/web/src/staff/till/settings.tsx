@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 
-import { chooseLanguage, language, type Language, languages } from '../../text/language.ts';
+import { chooseLanguage, language, staffLanguages } from '../../text/language.ts';
 import { till as text } from '../../text/till.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -59,10 +59,10 @@ export function SettingsDialog({ onClose }: { onClose: () => void }) {
             {text.fullScreen}
           </Button>
         )}
-        {Object.entries(languages).map(
+        {Object.entries(staffLanguages).map(
           ([code, name]) =>
             code !== language && (
-              <Button key={code} lang={code} onClick={() => chooseLanguage(code as Language)}>
+              <Button key={code} lang={code} onClick={() => chooseLanguage(code)}>
                 {name}
               </Button>
             ),
