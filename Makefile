@@ -6,7 +6,7 @@ export PATH := $(PATH):$(HOME)/.cargo/bin
 
 TARGET := $(or $(CARGO_TARGET_DIR),target)
 
-.PHONY: help setup python pages build up check test test-long upgrade-test lint bench figures model sim year chaos clean
+.PHONY: help setup python pages build package up check test test-long upgrade-test lint bench figures model sim year chaos clean
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -19,11 +19,14 @@ setup: ## Find or install Rust components, a C compiler, Postgres and Redis
 python:
 	@command -v python3 >/dev/null || scripts/debian-packages python3 python3-venv
 
-pages: # Build the web pages. The platform also runs without them, so a failure does not stop the build.
+pages: # Build the web pages. The demo also runs without them; a release does not compile (gateway/build.rs).
 	@scripts/pages || echo "pages: not built; the gateways will explain how to build them" >&2
 
 build: setup pages ## Build the release, with the web pages
 	cargo build --release --locked
+
+package: build ## Build a tarball and a .deb in target/package
+	@scripts/package $(TARGET)/release/marquee $(TARGET)/package
 
 up: setup pages ## Run a platform of three regions on this machine, with demo data, until Ctrl-C
 ifeq ($(PROFILE),release)

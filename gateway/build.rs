@@ -1,9 +1,10 @@
 //! Embeds the built web pages: turns `web/dist/` into a table of paths, types, ETags and compressed bytes, which
-//! `src/pages/files.rs` includes. It never runs npm; `scripts/pages` builds the pages.
+//! `src/pages/files.rs` includes. A developer's build takes the pages as they are; a release builds them first.
 
 use std::fmt::Write;
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
+use std::process::{Command, exit};
 use std::time::SystemTime;
 use std::{env, fs, io};
 
@@ -15,6 +16,10 @@ use sha2::{Digest, Sha256};
 const DIST: &str = "web/dist";
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {
+    // Cargo puts that file into the checkouts of `cargo install --git`.
+    if env::var("PROFILE")? == "release" || Path::new("../.cargo-ok").exists() {
+        require_pages();
+    }
     // Cargo runs this program again if a path that it watches is missing, or newer than the start of this run.
     if !Path::new(DIST).exists() {
         fs::create_dir_all(DIST)?;
@@ -52,6 +57,21 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     table.push(']');
     fs::write(out.join("files.rs"), table)?;
     Ok(())
+}
+
+/// Builds the pages unless they are current, and ends the build if that fails.
+fn require_pages() {
+    for source in ["src", "pages", "public", "dev", "package-lock.json", "vite.config.ts"] {
+        println!("cargo:rerun-if-changed=web/{source}");
+    }
+    let built = Command::new("sh").args(["../scripts/pages", "--for-release"]).status();
+    if !built.is_ok_and(|status| status.success()) {
+        eprintln!(
+            "Marquee's web pages could not be built. They need node 22.18 or newer with npm, or python3 with venv, \
+             and access to the npm registry."
+        );
+        exit(1);
+    }
 }
 
 /// All files below `folder`, except hidden ones.

@@ -82,6 +82,8 @@ pub enum Command {
     Gateway(Service),
     /// Run the test payment provider
     TestProvider(Service),
+    /// Print the completions for a shell
+    Completions { shell: clap_complete::Shell },
     /// Run the benchmarks, which are the program `bench` beside this one
     #[command(disable_help_flag = true)]
     Bench {

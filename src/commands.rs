@@ -50,6 +50,11 @@ pub async fn run(command: Command) -> anyhow::Result<()> {
         }
         Command::Gateway(service) => services::gateway(service.config.as_deref()).await,
         Command::TestProvider(service) => services::test_provider(service.config.as_deref()).await,
+        Command::Completions { shell } => {
+            let mut command = <crate::cli::Cli as clap::CommandFactory>::command();
+            clap_complete::generate(shell, &mut command, "marquee", &mut std::io::stdout());
+            Ok(())
+        }
         Command::Bench { arguments } => bench::run(&arguments),
         Command::Guard { .. } => anyhow::bail!("`main` runs the guard before it starts the runtime"),
     }

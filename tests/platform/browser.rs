@@ -2,14 +2,16 @@
 //!
 //! Skipped unless `CHROMIUM` names the browser; `scripts/test-tools` installs it and sets the variable.
 
-use std::path::Path;
 use std::process::Stdio;
 use std::sync::Arc;
 use std::time::Duration;
 
+use tokio::process::Command;
+
 use crate::world::{World, step};
 
-const LIMIT: Duration = Duration::from_secs(1200);
+pub const SCRIPT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/scripts/test-pages");
+pub const LIMIT: Duration = Duration::from_secs(1200);
 
 pub async fn walk(world: Arc<World>) {
     run(&world, "--browser").await;
@@ -21,19 +23,18 @@ pub async fn first_day(world: Arc<World>) {
 }
 
 async fn run(world: &World, selection: &str) {
+    let mut tests = Command::new(SCRIPT);
+    tests.env("MARQUEE_RUN", world.data.join("run.json")).env("MARQUEE_WEB_URL", &world.run().gateways["eu"]);
+    finish(tests.arg(selection), LIMIT).await;
+}
+
+pub async fn finish(tests: &mut Command, limit: Duration) {
     if std::env::var_os("CHROMIUM").is_none() {
         step("SKIPPED: CHROMIUM is not set");
         return;
     }
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let tests = tokio::process::Command::new(root.join("scripts/test-pages"))
-        .arg(selection)
-        .env("MARQUEE_RUN", world.data.join("run.json"))
-        .env("MARQUEE_WEB_URL", &world.run().gateways["eu"])
-        .stdin(Stdio::null())
-        .kill_on_drop(true)
-        .output();
-    let output = tokio::time::timeout(LIMIT, tests).await.expect("the tests end in time").unwrap();
+    let tests = tests.stdin(Stdio::null()).kill_on_drop(true).output();
+    let output = tokio::time::timeout(limit, tests).await.expect("the tests end in time").unwrap();
     let report = String::from_utf8_lossy(&output.stdout);
     let errors = String::from_utf8_lossy(&output.stderr);
     step(&format!("{report}\n{errors}"));

@@ -40,6 +40,7 @@ mod logs;
 mod one_region_upgrade;
 mod operations;
 mod orders;
+mod package;
 mod patroni;
 mod payments;
 mod prices;
@@ -335,6 +336,14 @@ async fn one_region_on_its_first_day() {
         let folder = tempfile::Builder::new().prefix("marquee-test-").tempdir().unwrap();
         let options = options(&["eu"], folder.path(), false, None);
         run(options, journeys! { "first-day" => browser::first_day }).await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+async fn one_server_from_its_package() {
+    let _lock = PLATFORM_LOCK.lock().await;
+    if is_selected("package") {
+        package::walk().await;
     }
 }
 
