@@ -96,6 +96,26 @@ fn every_code_that_a_crate_uses_is_in_the_catalogue() {
 }
 
 #[test]
+fn the_reference_lists_every_reason() {
+    let page =
+        fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/reference/reasons.md")).unwrap();
+    let rows: BTreeMap<_, _> =
+        page.lines().filter_map(|line| line.strip_prefix("| `")?.split_once('`')).collect();
+    let sources = sources();
+    let calls = sources.values().flat_map(|source| source.split("Problem::wrong_state(").skip(1));
+    let mut used: BTreeSet<_> = calls.filter_map(literal).collect();
+    used.extend(show::Obstacle::ALL.iter().map(|obstacle| obstacle.reason()));
+    for entry in marquee::problem_codes().all().iter().filter(|entry| entry.statuses.contains(&503)) {
+        let reason = common::problem::reason_of_unavailable(entry.code);
+        assert!(reason == "outage" || rows[reason].contains(&format!("`{}`", entry.code)), "{}", entry.code);
+        used.insert(reason);
+    }
+    let listed: BTreeSet<_> = rows.into_keys().collect();
+    let differing = Vec::from_iter(used.symmetric_difference(&listed));
+    assert!(differing.is_empty(), "reasons.md and the sources differ in {differing:?}");
+}
+
+#[test]
 fn codes_in_variables_are_found() {
     let source = r#"
         let code = match refused { A => "a-code", B => return Problem::not_found("show"), _ => "other" };

@@ -74,6 +74,11 @@ impl Problem {
         Self::new(StatusCode::CONFLICT, code, detail)
     }
 
+    /// 409 `wrong-state`. `reason` is as stable as a code, and needs a row in `docs/reference/reasons.md`.
+    pub fn wrong_state(reason: &'static str, detail: impl Into<String>) -> Self {
+        Self::conflict("wrong-state", detail).with("reason", reason)
+    }
+
     /// 422 with the invalid field.
     pub fn invalid(field: impl Into<String>, message: impl Into<String>) -> Self {
         Self::unprocessable("invalid-request", "a field of the request is invalid").field(field, message)
@@ -136,6 +141,9 @@ impl Problem {
         body.insert("status".into(), self.status.as_u16().into());
         body.insert("code".into(), self.code.into());
         body.insert("detail".into(), shortened(&self.detail, MAX_MESSAGE_CHARS).into());
+        if self.status == StatusCode::SERVICE_UNAVAILABLE {
+            body.insert("reason".into(), reason_of_unavailable(self.code).into());
+        }
         if let Some(instance) = instance {
             body.insert("instance".into(), instance.into());
         }
@@ -147,6 +155,18 @@ impl Problem {
             );
         }
         Value::Object(body)
+    }
+}
+
+/// Groups the codes of 503 by what a person needs to know, so that clients have words for future codes too.
+pub fn reason_of_unavailable(code: &str) -> &'static str {
+    match code {
+        "busy" | "overloaded" | "show-busy" => "crowded",
+        "owner-unsettled" | "show-unavailable" | "too-many-waiting" => "show-paused",
+        "basket-pending" | "outcome-unknown" => "unconfirmed",
+        "payment-unavailable" | "provider-unavailable" => "payments",
+        "document-unavailable" | "guest-not-known-yet" | "report-rebuilding" | "starting" => "preparing",
+        _ => "outage",
     }
 }
 
@@ -210,7 +230,7 @@ impl utoipa::PartialSchema for ProblemDetails {
                 "owner": {"type": "string", "description": "The region that owns the show"},
                 "payment_id": {"type": "string", "description": "The payment that the error is about"},
                 "publication": {"type": "object", "description": "The conflicts of a programme, and what is published of it"},
-                "reason": {"type": "string", "description": "The payment provider's reason"},
+                "reason": {"type": "string", "description": "Stable: the cause of `wrong-state` or of a 503. For `payment-declined`, the provider's reason"},
                 "region": {"type": "string", "description": "The region that the error is about"},
                 "remainder": {
                     "type": "integer",

@@ -34,6 +34,8 @@ pub enum Command {
     },
     /// Holds an unpaid reservation until shortly before the show. The sender has checked a customer's address.
     KeepForCounter {
+        /// The cinema takes no payments online, so its customers can choose the counter whatever the terms say.
+        is_only_way: bool,
         reservation: ReservationId,
         by_staff: bool,
     },
@@ -82,6 +84,7 @@ pub enum Command {
         chance: u32,
     },
     Voucher(VoucherCommand),
+    Waiting(crate::waiting::WaitingCommand),
     /// Only for journals of records, which take no other command.
     Store(Box<crate::records::Store>),
     Block {

@@ -4,8 +4,8 @@
 use jiff::Timestamp;
 
 use crate::{
-    Command, CommandRequest, Decision, Event, Refusal, Show, admission, exchange, life_cycle, orders,
-    payments, seating, vouchers,
+    Command, CommandRequest, Decision, Event, Obstacle, Refusal, Show, admission, exchange, life_cycle,
+    orders, payments, seating, vouchers,
 };
 
 /// [`decide_at`] the newest platform version.
@@ -27,6 +27,9 @@ pub fn decide_at(show: &Show, request: &CommandRequest, now: Timestamp, version:
             Decision::Refuse(Refusal::KeyReused)
         };
     }
+    if let Some(obstacle) = crate::gift_orders::obstacle(show, &request.command) {
+        return Decision::Refuse(Refusal::WrongState(obstacle));
+    }
     let by = request.by;
     let decided = match &request.command {
         Command::Book(command) => {
@@ -34,16 +37,16 @@ pub fn decide_at(show: &Show, request: &CommandRequest, now: Timestamp, version:
             Ok(event.into_iter().map(|event| Event::Book(Box::new(event))).collect())
         }
         Command::ImportCards(cards) => {
-            show.book.as_ref().map(|book| book.import(cards)).ok_or(Refusal::WrongState("a show is no book"))
+            show.book.as_ref().map(|book| book.import(cards)).ok_or(Refusal::WrongState(Obstacle::NotABook))
         }
         Command::Basket(command) => crate::baskets::decide(show, command, by, now),
         command if show.id().is_day() && !crate::baskets::takes(command) => {
-            Err(Refusal::WrongState("this is not possible for food and drink without a ticket"))
+            Err(Refusal::WrongState(Obstacle::ItemsOnly))
         }
         Command::ChangeHall(_) if show.baskets.holds_any() => Err(orders::IN_BASKET),
-        _ if show.book.is_some() => Err(Refusal::WrongState("this id does not belong to a show")),
+        _ if show.book.is_some() => Err(Refusal::WrongState(Obstacle::NotAShow)),
 
-        Command::Store(_) => Err(Refusal::WrongState("a show holds no records")),
+        Command::Store(_) => Err(Refusal::WrongState(Obstacle::NoRecords)),
 
         Command::ChangeShow(command) => life_cycle::change(show, command, now),
         Command::Delay { minutes } => life_cycle::delay(show, *minutes, now),
@@ -59,8 +62,8 @@ pub fn decide_at(show: &Show, request: &CommandRequest, now: Timestamp, version:
         Command::Reserve(command) => orders::reserve(show, command, 0, by, now),
         Command::ChangeSeats(command) => orders::change_seats(show, command, by, now, version),
         Command::ChangeItems { reservation, items } => orders::change_items(show, *reservation, items, now),
-        Command::KeepForCounter { reservation, by_staff } => {
-            orders::keep_for_counter(show, *reservation, *by_staff, by, now)
+        Command::KeepForCounter { reservation, by_staff, is_only_way } => {
+            orders::keep_for_counter(show, *reservation, *by_staff, *is_only_way, by, now)
         }
         Command::HandOutItems { reservation } => orders::hand_out(show, *reservation, by),
         Command::Cancel(command) => orders::cancel(show, command, by, now, version),
@@ -94,6 +97,7 @@ pub fn decide_at(show: &Show, request: &CommandRequest, now: Timestamp, version:
         Command::UndoScan(command) => admission::undo_scan(show, command, by, now),
 
         Command::Exchange(command) => exchange::decide(show, command, by, now, version),
+        Command::Waiting(command) => crate::waiting::decide(show, command, now),
         Command::Voucher(command) => vouchers::decide(show, *command, now),
     };
     match decided {

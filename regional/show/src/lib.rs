@@ -22,10 +22,12 @@ mod event;
 pub mod exchange;
 mod facts;
 mod gift_codes;
+pub mod gift_orders;
 pub mod imports;
 mod journal_state;
 mod keys;
 mod life_cycle;
+mod obstacles;
 mod orders;
 mod payments;
 mod pricing;
@@ -41,6 +43,7 @@ pub mod testing;
 #[cfg(test)]
 mod tests;
 pub mod versions;
+pub mod waiting;
 
 pub use admission::{
     Admission, CheckIn, Exit, GroupScan, Party, ScanPurpose, Ticket, TicketStatus, UndoScan, UsedCancellation,
@@ -58,6 +61,7 @@ pub use life_cycle::{
     RefundTier, Rules, SaleEnds, ShowDetails, ShowFilm, USUAL_CLEANING_MIN, Visibility, attribute,
     checked_attributes, language_tag,
 };
+pub use obstacles::Obstacle;
 pub use orders::{
     Before, Cancel, CancelItems, Cancellation, ChangeSeats, Contact, ContactDigest, ForGuest, Line, Origin,
     PayAtCounter, Purpose, Reservation, ReservationStatus, Reserve, Right, Rule, SeatLine, Waiver,

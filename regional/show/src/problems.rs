@@ -188,7 +188,7 @@ pub const CODES: &[ProblemCode] = &[
     ProblemCode::new(
         "wrong-state",
         &[409],
-        "The reservation, payment or ticket is not in a state that allows this; `detail` names the state.",
+        "The reservation, payment or ticket is not in a state that allows this; `reason` names the state for programs, and `detail` for people.",
         "Read the resource again.",
     ),
 ];

@@ -3,6 +3,8 @@
 use jiff::Timestamp;
 use types::{FieldError, PaymentId, Problem, UserId};
 
+use crate::Obstacle;
+
 /// The reasons for which a show refuses a command. Each has a stable code in the API.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Refusal {
@@ -78,7 +80,7 @@ pub enum Refusal {
     },
     ReservationExpired,
     /// The present state does not allow the command: already paid, canceled, …
-    WrongState(&'static str),
+    WrongState(Obstacle),
     PaymentUnderWay(PaymentId),
     RefundWindowClosed,
     RefundTooLarge {
@@ -220,7 +222,7 @@ impl From<Refusal> for Problem {
             Refusal::ReservationExpired => {
                 Self::conflict("reservation-expired", "the time to pay has expired, and the seats are free again")
             }
-            Refusal::WrongState(why) => Self::conflict("wrong-state", why),
+            Refusal::WrongState(obstacle) => Self::wrong_state(obstacle.reason(), obstacle.detail()),
             Refusal::PaymentUnderWay(payment) => {
                 Self::conflict("payment-under-way", "a payment of this reservation is in progress")
                     .with("payment_id", payment)

@@ -15,7 +15,7 @@ use show::baskets::{
 };
 use show::book::{CodeDigest, GiftCode};
 use show::vouchers::Discount;
-use show::{Created, Key, Method, Refusal, Show, Terms};
+use show::{Created, Key, Method, Obstacle, Refusal, Show, Terms};
 use utoipa::ToSchema;
 
 use super::calls::{current, problem};
@@ -103,7 +103,7 @@ impl Appraise {
         let appraised = if show.plan.facts.currency == self.currency {
             appraise(show, self.reservation, &self.goods, &self.discounts, Some(self.by), clock::now())
         } else {
-            Err(Refusal::WrongState("the show is sold in another currency"))
+            Err(Refusal::WrongState(Obstacle::ShowInOtherCurrency))
         };
         Ok((appraised.map_err(|refusal| Failure::of(refusal, show.id()))?.0, PartHeading::of(show)))
     }

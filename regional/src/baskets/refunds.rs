@@ -16,7 +16,7 @@ use show::baskets::{Failure, Intent, Status};
 use show::book::BookCommand;
 use show::{
     Cancel, CancelItems, CashFlow, Command, CommandRecord, CommandRequest, Decision, Event, Key, Method,
-    OrderedItem, Refusal, Show, decide,
+    Obstacle, OrderedItem, Refusal, Show, decide,
 };
 use utoipa::ToSchema;
 
@@ -31,7 +31,7 @@ use crate::payments::saga;
 use crate::sales::items;
 use crate::shifts::check_cash;
 
-const GONE: Refusal = Refusal::WrongState("a line was taken back already, or its gift card was used");
+const GONE: Refusal = Refusal::WrongState(Obstacle::TakenBack);
 
 #[derive(Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -278,7 +278,7 @@ pub(super) async fn refund(
     let key = if dry.dry_run == Some(true) { None } else { Some(key?.0) };
     let basket = day.basket(&app, id).await?;
     let intent = basket.intent.filter(|_| basket.status == Status::Committed && basket.is_finished);
-    let intent = intent.ok_or(Refusal::WrongState("the basket is not sold"))?;
+    let intent = intent.ok_or(Refusal::WrongState(Obstacle::BasketNotSold))?;
     let mut calls = Vec::new();
     for returned in lines.of(&intent)? {
         // One journal can have several parts.

@@ -146,9 +146,10 @@ pub(super) async fn add(
             }
             Some(same) => Ok((change.delete::<DeviceRecord>(same.id.to_string()), ())),
             None if others.len() < MAX_DEVICES => Ok((change, ())),
-            None => {
-                Err(Problem::conflict("wrong-state", format!("a cinema has at most {MAX_DEVICES} devices")))
-            }
+            None => Err(Problem::wrong_state(
+                "limit-reached",
+                format!("a cinema has at most {MAX_DEVICES} devices"),
+            )),
         }
     };
     records::change(&app, cinema, decide).await?;

@@ -115,7 +115,10 @@ pub(super) async fn set(
     let decide = || async {
         if pin::of_cinema(&app, cinema, None).await?.iter().filter(|pin| pin.user != user).count() >= MAX_PINS
         {
-            return Err(Problem::conflict("wrong-state", format!("a cinema has at most {MAX_PINS} PINs")));
+            return Err(Problem::wrong_state(
+                "limit-reached",
+                format!("a cinema has at most {MAX_PINS} PINs"),
+            ));
         }
         Ok((end_sessions(&app, cinema, user).await?.put(new.clone()).audit(line.clone()), ()))
     };

@@ -45,8 +45,8 @@ impl Means for GiftCard {
         let book = book.ok_or_else(|| Problem::not_found("payment"))?;
         let cards = calls::codes(app, book, &BookCall::FindDebit(payment)).await?;
         if cards.iter().any(GiftCode::is_free_card) {
-            return Err(Problem::conflict(
-                "wrong-state",
+            return Err(Problem::wrong_state(
+                "free-gift-card",
                 "a free gift card paid this; refund it to the card",
             ));
         }

@@ -10,7 +10,7 @@ use engine::leaders::{LeaderError, ShowHandle};
 use jiff::Timestamp;
 use show::book::{BookCommand, Worth};
 use show::vouchers::{RedemptionStatus, VoucherCommand, VoucherEvent};
-use show::{Command, CommandRecord, Event, Refusal};
+use show::{Command, CommandRecord, Event, Obstacle, Refusal};
 
 use super::calls;
 use super::http::EnteredCode;
@@ -74,10 +74,7 @@ pub async fn redeem(
         }
     }
     if !matches!(status(&handle, id), Some(RedemptionStatus::Applied { .. })) {
-        return Err(Problem::from(Refusal::WrongState(
-            "the voucher is not applied; redeem it with a new key",
-        ))
-        .into());
+        return Err(Problem::from(Refusal::WrongState(Obstacle::VoucherNotApplied)).into());
     }
     let response = respond_with_state(&app, &authorized, &handle, reservation).await?;
     Ok(if repeated { mark_replayed(response) } else { response })

@@ -18,7 +18,8 @@ use crate::shifts::check_cash;
 /// Reverse the sale of a gift card
 ///
 /// For a card that has its whole balance, blocked or not. It can never be used again. Its price goes back the way it
-/// came, so cash leaves the caller's shift in the cinema that sold it. A repetition changes nothing.
+/// came, so cash leaves the caller's shift in the cinema that sold it, and an online payment is refunded within seconds.
+/// A repetition changes nothing.
 #[utoipa::path(
     post, path = "/v1/gift-codes/{id}/reverse", tag = "payments", operation_id = "reverse_gift_card_sale",
     params(("id" = GiftCodeId, Path)),
@@ -47,19 +48,30 @@ pub(super) async fn reverse(
     {
         // This response could not tell the caller how much to hand out.
         if found.tender.is_some_and(|tender| tender.amounts().count() > 1) {
-            return Err(Problem::conflict(
-                "wrong-state",
+            return Err(Problem::wrong_state(
+                "split-payment",
                 "cash and a card paid for it; refund it at the till",
             ));
         }
         check_cash(&app, cinema, by, CashFlow::Out).await?;
     }
+    // The refund follows the reversal, so whatever would prevent it must be found first.
+    if let Some(order) = card.order.filter(|_| !card.is_reversed) {
+        let order =
+            super::orders::find(&app, order).await?.ok_or_else(|| Problem::not_found("reservation"))?;
+        if by == Some(order.buyer) {
+            return Err(show::Refusal::OwnOrder.into());
+        }
+        if order.has_dispute {
+            return Err(show::Refusal::WrongState(show::Obstacle::Disputed).into());
+        }
+    }
     let from = origin.address.map(|address| address.to_string());
     let call = BookCall::Execute { command: BookCommand::Reverse { id }, by, from };
     match calls::codes(&app, book, &call).await?.pop() {
         Some(card @ GiftCode { is_reversed: true, .. }) => Ok(Json(card.into())),
-        _ => Err(Problem::conflict(
-            "wrong-state",
+        _ => Err(Problem::wrong_state(
+            "gift-card-not-reversible",
             "only a gift card that was sold here and has its whole balance can be reversed",
         )),
     }

@@ -194,7 +194,7 @@ fn a_move_to_another_hall_and_time_is_one_notice_for_each_buyer() {
 fn whoever_will_pay_at_the_counter_learns_of_the_deadline_of_changes_and_of_the_end() {
     let mut stage = Stage::new();
     let reservation = stage.reserve(UserId::new(), &["A3"]).unwrap();
-    stage.execute(Command::KeepForCounter { reservation, by_staff: true });
+    stage.execute(Command::KeepForCounter { reservation, by_staff: true, is_only_way: false });
     let hall = show::ShowHall { id: show::testing::facts().hall, ..stage.show.plan.hall() };
     let starts_at = Some(stage.now + jiff::SignedDuration::from_hours(5));
     let (rows, also) = (show::testing::facts().rows, ChangeShow { starts_at, ..ChangeShow::default() });
@@ -215,6 +215,30 @@ fn whoever_will_pay_at_the_counter_learns_of_the_deadline_of_changes_and_of_the_
             "seats_kept A3 2027-03-02T12:30:00+01:00",
             "seats_kept A3 2027-03-01T17:30:00+01:00",
             "seats_released A3 "
+        ]
+    );
+}
+
+#[test]
+fn an_offer_of_the_waiting_list_is_told_with_its_deadline_its_changes_and_its_end() {
+    use show::waiting::{Application, WaitingCommand, Wish};
+    let mut stage = Stage::new();
+    let held = stage.reserve(UserId::new(), &["A3", "A4", "B1", "B2", "B3", "B4"]).unwrap();
+    let (customer, wish) = (UserId::new(), Wish { seats: 2, wheelchair: false });
+    let application = Application { customer, wish, origin: None, reference: "W".into(), chance: 1 };
+    stage.execute(Command::Waiting(WaitingCommand::Join(application)));
+    stage.cancel(held, None, false).unwrap();
+    let starts_at = Some(stage.now + jiff::SignedDuration::from_hours(4));
+    stage.execute(Command::ChangeShow(ChangeShow { starts_at, ..ChangeShow::default() }));
+    stage.execute(Command::CancelShow { reason: "flood".into() });
+    stage.execute(Command::CancelRest { limit: 10, chance: 77 });
+    let gist = |n: &Notice| format!("{} {} {}", n.kind, n.seats.join(" "), n.details.pay_by_local);
+    assert_eq!(
+        derive_notices(&stage, true).iter().map(gist).collect::<Vec<_>>(),
+        [
+            "seats_offered A3 A4 2027-03-01T19:00:00+01:00",
+            "seats_offered A3 A4 2027-03-01T14:00:00+01:00",
+            "seats_released A3 A4 "
         ]
     );
 }

@@ -19,3 +19,8 @@ pub async fn company_of(app: &App, cinema: CinemaId) -> Result<CompanyId, Proble
     // A cinema of another region that has no journal yet will get this company.
     Ok(app.config.payments.company_of(cinema))
 }
+
+/// Whether customers can pay this cinema online. In doubt they can: the payment itself then reports the fault.
+pub async fn takes_online(app: &App, cinema: CinemaId) -> bool {
+    !company_of(app, cinema).await.is_ok_and(|company| app.provider.account_of(cinema, company).is_none())
+}

@@ -109,10 +109,12 @@ pub(super) async fn pay(
         )
         .into());
     }
-    if body.return_url.as_deref().is_some_and(|url| !app.provider.may_return_to(url)) {
+    let (handle, reservation) = load_authorized(&app, &authorized, id).await?;
+    if let Some(url) = &body.return_url
+        && !crate::brands::may_return_to(&app, handle.read(|show| show.plan.facts.cinema), url).await?
+    {
         return Err(Problem::invalid("return_url", "must have an origin that the operator allows").into());
     }
-    let (handle, reservation) = load_authorized(&app, &authorized, id).await?;
     // Owning the reservation is not enough for money that staff take at the counter, and such payments are audited.
     let needs_staff = body.method.facts().needs_staff;
     if needs_staff && !authorized.by_role() {
@@ -255,6 +257,9 @@ struct PaymentOptions {
     provider: ProviderName,
     /// The amount `due`, rounded to the smallest coin if the cinema rounds cash.
     due_in_cash: Money,
+    /// Present and `true` if the cinema takes no payments online. Customers can then keep their seats for the counter.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    counter_only: bool,
 }
 
 /// Read how a reservation can be paid
@@ -271,7 +276,8 @@ pub(super) async fn options(
     let (handle, reservation) = load_authorized(&app, &authorized, id).await?;
     let provider = app.provider.name();
     let due_in_cash = handle.read(|show| show.plan.money(show.due_in_cash(&reservation)));
-    Ok(with_show_headers(&handle, Json(PaymentOptions { provider, due_in_cash })))
+    let counter_only = !super::takes_online(&app, handle.read(|show| show.plan.facts.cinema)).await;
+    Ok(with_show_headers(&handle, Json(PaymentOptions { provider, due_in_cash, counter_only })))
 }
 
 /// List a reservation's payments

@@ -23,6 +23,7 @@ mod refund_list;
 mod reversal;
 pub mod saga;
 mod set_up;
+pub mod since_backup;
 mod small_rest;
 mod stray;
 #[cfg(test)]
@@ -35,6 +36,7 @@ use common::authz::Permission;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
+pub use self::account::takes_online;
 pub use self::card::Card;
 use self::hints::Hints;
 pub use self::means::{Funds, Means, MeansOf, PaymentRequest};

@@ -46,7 +46,7 @@ pub struct OwedMoney {
     /// How the customer paid.
     method: Option<Method>,
     amount: Money,
-    /// `cash_not_collected`, `terminal_refund_due`, or why the provider did not refund it.
+    /// `cash_not_collected`, `terminal_refund_due`, `sold_after_backup`, or why the provider did not refund it.
     reason: Option<String>,
     /// When the payment started.
     created_at: Timestamp,
@@ -262,7 +262,7 @@ async fn refund_stray(
     let response = axum::response::IntoResponse::into_response((StatusCode::CREATED, Json(view)));
     match row.get::<_, Option<&[u8]>>("refund_key") {
         Some(before) if before == key => return Ok(Some(mark_replayed(response))),
-        Some(_) => return Err(Problem::conflict("wrong-state", "no money is owed for this payment")),
+        Some(_) => return Err(Problem::wrong_state("nothing-owed", "no money is owed for this payment")),
         None if body.in_cash => {
             return Err(Problem::invalid(
                 "in_cash",

@@ -171,7 +171,7 @@ pub async fn confirm(
             let sealed = contact.as_ref().map(Contact::to_string).unwrap_or_default();
             let known = app.contacts.decrypt_guest_address(&sealed, &id.to_string());
             known.ok_or_else(|| {
-                Problem::conflict("wrong-state", "the address can no longer be read; enter it again")
+                Problem::wrong_state("no-address", "the address can no longer be read; enter it again")
             })?
         }
     };
@@ -218,7 +218,7 @@ async fn prepare(app: &App, request: ConfirmationRequest) -> Result<(), Problem>
 }
 
 fn no_mail() -> Problem {
-    Problem::conflict("wrong-state", "this platform sends no mails")
+    Problem::wrong_state("no-mail", "this platform sends no mails")
 }
 
 fn refused(reply: &ConfirmationReply) -> Option<Problem> {
@@ -237,7 +237,7 @@ fn refused(reply: &ConfirmationReply) -> Option<Problem> {
         }
         Refusal::NoMail => no_mail(),
         Refusal::NoAccount => {
-            Problem::conflict("wrong-state", "the customer's account was deleted or disabled")
+            Problem::wrong_state("no-account", "the customer's account was deleted or disabled")
         }
     })
 }

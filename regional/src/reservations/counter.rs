@@ -19,7 +19,7 @@ use crate::sales::access::load_authorized;
 pub(super) const CODES: &[ProblemCode] = &[ProblemCode::new(
     "email-not-confirmed",
     &[403],
-    "Only customers with a confirmed email address can keep seats without paying.",
+    "Only customers with a confirmed email address can keep seats without paying, or join a waiting list.",
     "Request a mail with `POST /v1/auth/email/resend` and open its link, or pay now.",
 )];
 
@@ -27,7 +27,7 @@ pub(super) const CODES: &[ProblemCode] = &[ProblemCode::new(
 ///
 /// Holds the seats until shortly before the show, and sends a mail with the reference. Every means of payment stays possible.
 /// Staff can do this for any customer. Customers need `terms.pay_at_counter.online` and a confirmed email address, and can keep
-/// ten seats of a show. A repetition changes nothing.
+/// ten seats of a show. A cinema that takes no payments online offers it without that term. A repetition changes nothing.
 #[utoipa::path(
     post, path = "/v1/reservations/{id}/pay-at-counter", tag = "reservations", operation_id = "keep_for_counter",
     params(("id" = ReservationId, Path)),
@@ -48,20 +48,25 @@ pub(super) async fn keep(
 ) -> Result<Response, ErrorResponse> {
     let (handle, reservation) = load_authorized(&app, &authorized, id).await?;
     let by_staff = authorized.may_here("reservation", "cancel") && !authorized.is(reservation.buyer());
+    let is_only_way = !crate::payments::takes_online(&app, handle.read(|show| show.plan.facts.cinema)).await;
     if !by_staff && !reservation.pays_at_counter {
-        if let Err(refusal) = handle.read(|show| show::offers_counter_online(show, &reservation)) {
+        if let Err(refusal) = handle.read(|show| show::offers_counter_online(show, &reservation, is_only_way))
+        {
             return Err(handle.if_current(Problem::from(refusal)).await.into());
         }
-        require_confirmed_address(&app, authorized.actor()?.user()).await?;
+        // Without mail and without payments, nobody could book at all. The quota still bounds unpaid seats.
+        if app.config.notices || !is_only_way {
+            require_confirmed_address(&app, authorized.actor()?.user()).await?;
+        }
     }
-    let command = Command::KeepForCounter { reservation: id, by_staff };
+    let command = Command::KeepForCounter { reservation: id, by_staff, is_only_way };
     let request = CallerContext::new(&authorized, origin, by_staff).request(command, None, "", &id)?;
     let CommandOutcome { handle, .. } = send_command(&app, id.show(), request).await?;
     Ok(respond_with_state(&app, &authorized, &handle, id).await?)
 }
 
 /// Asks `global`, because customers often confirm their address after their token was issued.
-async fn require_confirmed_address(app: &App, user: UserId) -> Result<(), Problem> {
+pub(crate) async fn require_confirmed_address(app: &App, user: UserId) -> Result<(), Problem> {
     match customers::has_confirmed_address(app, user).await {
         Some(true) => Ok(()),
         Some(false) => Err(Problem::new(

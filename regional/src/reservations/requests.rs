@@ -62,6 +62,10 @@ pub struct BestSeats {
     /// The default is `adult`.
     #[schema(max_length = 32, example = "adult")]
     pub category: Option<String>,
+    /// Instead of `category`, for a mixed party: the category of each of the `count` seats.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(min_items = 1, max_items = 100, max_length = 32, nullable = false, example = json!(["adult", "child"]))]
+    pub categories: Option<Vec<String>>,
 }
 
 #[derive(Clone, Debug, Deserialize, Serialize, ToSchema)]
@@ -111,6 +115,16 @@ pub fn selection(body: &NewReservation) -> Result<SeatSelection, Problem> {
             }
             if best.category.as_ref().is_some_and(|c| c.is_empty() || c.chars().count() > 32) {
                 return Err(Problem::invalid("best.category", "must be 1 to 32 characters"));
+            }
+            if let Some(categories) = &best.categories {
+                if best.category.is_some()
+                    || categories.len() != best.count
+                    || categories.iter().any(String::is_empty)
+                {
+                    let message = "must name one category for each seat, and excludes `category`";
+                    return Err(Problem::invalid("best.categories", message));
+                }
+                return Ok(SeatSelection::Party { categories: categories.clone(), kind: best.kind });
             }
             Ok(SeatSelection::Best { count: best.count, kind: best.kind, category: best.category.clone() })
         }

@@ -111,11 +111,11 @@ pub(super) async fn record(
             return Ok((Change::default(), (CashMovement::of(&drawer, index, shift.currency), true)));
         }
         if current(&app, id).await?.closing.is_some() {
-            return Err(Problem::conflict("wrong-state", "the shift is already closed"));
+            return Err(Problem::wrong_state("shift-closed", "the shift is already closed"));
         }
         if drawer.entries.len() >= MAX_MOVEMENTS {
-            return Err(Problem::conflict(
-                "wrong-state",
+            return Err(Problem::wrong_state(
+                "limit-reached",
                 format!("a shift has at most {MAX_MOVEMENTS} movements"),
             ));
         }

@@ -124,7 +124,7 @@ pub(super) async fn open(
         match shift {
             _ if cash == CashMode::Off => Err(till::cash_is_off()),
             Some(open) if open.opening_float.amount == opening_float => Ok((Change::default(), open)),
-            Some(_) => Err(Problem::conflict("wrong-state", "close your open shift first")),
+            Some(_) => Err(Problem::wrong_state("shift-open", "close your open shift first")),
             None => {
                 let opened_at = opening_time(&app, cinema, cashier).await?;
                 let new = ShiftRecord { id, cashier, currency, opening_float, opened_at, closing: None };
@@ -165,7 +165,7 @@ pub(super) async fn correct(
         if record.opening_float == opening_float {
             Ok((Change::default(), before))
         } else if record.closing.is_some() {
-            Err(Problem::conflict("wrong-state", "the shift is already closed"))
+            Err(Problem::wrong_state("shift-closed", "the shift is already closed"))
         } else {
             Ok(write(cinema, ShiftRecord { opening_float, ..record }, line.clone().before(json!(before))))
         }
@@ -228,6 +228,6 @@ pub(super) async fn close(
     {
         Ok(Json(shift))
     } else {
-        Err(Problem::conflict("wrong-state", "the shift is already closed"))
+        Err(Problem::wrong_state("shift-closed", "the shift is already closed"))
     }
 }

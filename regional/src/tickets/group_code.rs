@@ -7,7 +7,7 @@ use common::http::{Json, Path, Query};
 use common::problem::ProblemDetails;
 use common::{Problem, ReservationId};
 use serde::{Deserialize, Serialize};
-use show::Refusal;
+use show::{Obstacle, Refusal};
 use utoipa::{IntoParams, ToSchema};
 
 use super::http::{png, svg};
@@ -72,9 +72,7 @@ pub(super) async fn read(
     authorized.require_owner(owner, "reservation")?;
     app.require_version(SHORT_CODES)?;
     if tickets == 0 {
-        return Err(handle
-            .if_current(Refusal::WrongState("the reservation has no ticket that admits"))
-            .await);
+        return Err(handle.if_current(Refusal::WrongState(Obstacle::NothingAdmits)).await);
     }
     let code = app.state::<TicketKeys>().group_code(id, tickets);
     Ok(match query.format {

@@ -7,7 +7,7 @@ use super::commands::{CheckIn, Exit, UndoScan};
 use super::events::ScanPurpose;
 use super::state::TicketStatus;
 use crate::orders::is_same;
-use crate::{Event, Refusal, Show};
+use crate::{Event, Obstacle, Refusal, Show};
 
 /// Whether the same scan was recorded before under this nonce.
 fn is_repeated(show: &Show, ticket: TicketId, nonce: &str, purpose: ScanPurpose) -> Result<bool, Refusal> {
@@ -58,10 +58,10 @@ pub(crate) fn exit(show: &Show, command: &Exit, now: Timestamp) -> Result<Vec<Ev
         return Ok(Vec::new());
     }
     if !show.plan.facts.rules.re_entry {
-        return Err(Refusal::WrongState("the show does not allow visitors to enter again"));
+        return Err(Refusal::WrongState(Obstacle::NoReEntry));
     }
     if !ticket.is_inside() {
-        return Err(Refusal::WrongState("the visitor is not inside"));
+        return Err(Refusal::WrongState(Obstacle::NotInside));
     }
     Ok(vec![Event::CheckedIn {
         ticket: ticket.id,
@@ -88,7 +88,7 @@ pub(crate) fn undo_scan(
         return Err(Refusal::OwnOrder);
     }
     if ticket.passages == 0 {
-        return Err(Refusal::WrongState("the ticket was not scanned"));
+        return Err(Refusal::WrongState(Obstacle::NotScanned));
     }
     Ok(vec![Event::CheckedIn {
         ticket: ticket.id,

@@ -13,7 +13,7 @@ use crate::orders::{is_same, order_items, reserve, unpaid};
 use crate::seating::best;
 use crate::vouchers::Discount;
 use crate::{
-    ANY_PLACE, ANY_WHEELCHAIR_PLACE, Breakdown, Created, Event, Line, Order, OrderedItem, Refusal,
+    ANY_PLACE, ANY_WHEELCHAIR_PLACE, Breakdown, Created, Event, Line, Obstacle, Order, OrderedItem, Refusal,
     Reservation, Reserve, SalesChannel, SeatLine, SeatSelection, SeatType, Show,
 };
 
@@ -44,7 +44,7 @@ pub fn appraise(
     now: Timestamp,
 ) -> Result<(Appraisal, Vec<Event>), Refusal> {
     if show.id().is_day() != matches!(goods, Goods::Items { .. }) {
-        return Err(Refusal::WrongState("this id does not belong to a show"));
+        return Err(Refusal::WrongState(Obstacle::NotAShow));
     }
     let (mut order, mut paid) = (show.new_order(SalesChannel::Counter), 0);
     let (mut seats, events) = match goods {
@@ -65,7 +65,7 @@ pub fn appraise(
     let breakdown = breakdown(show, order.as_deref(), &seats);
     let due = breakdown.total() - paid;
     if due < 0 {
-        return Err(Refusal::WrongState("more than its total is paid for the reservation"));
+        return Err(Refusal::WrongState(Obstacle::Overpaid));
     }
     let seat = |SeatLine { seat, category, amount, discount }| AppraisedSeat {
         name: show.plan.place(seat).name.to_owned(),
@@ -89,7 +89,7 @@ fn payable(
     }
     // The old show could still refuse after the basket is decided.
     if show.trade_in(held).is_some() {
-        return Err(Refusal::WrongState("the difference of an exchange is paid by itself"));
+        return Err(Refusal::WrongState(Obstacle::ExchangeInBasket));
     }
     Ok(held)
 }
@@ -137,7 +137,8 @@ fn named(show: &Show, wishes: &[SeatWish]) -> Result<Vec<(String, Option<String>
         } else {
             let taken: BTreeSet<u32> = seats.iter().filter_map(|(name, _)| show.plan.seat(name)).collect();
             let is_taken = |seat| taken.contains(&seat).then_some(Timestamp::MAX);
-            let found = match best(show, categories.len(), kind, categories[0].as_deref(), &is_taken) {
+            let first = categories[0].as_deref().unwrap_or(crate::seating::DEFAULT_CATEGORY);
+            let found = match best(show, &vec![first; categories.len()], kind, &is_taken) {
                 Err(Refusal::HoldLimit { .. }) => Err(Refusal::SeatsUnavailable(Vec::new())),
                 found => found,
             };
@@ -156,7 +157,7 @@ fn new_items(
     now: Timestamp,
 ) -> Result<Vec<Event>, Refusal> {
     if day.reservations.contains_key(&reservation) {
-        return Err(Refusal::WrongState("there is such a reservation already"));
+        return Err(Refusal::WrongState(Obstacle::ReservationExists));
     }
     let ordered = order_items(day.terms(), reservation, &[], items)?.ok_or(Refusal::NoSeats)?;
     let reserved = Event::Reserved {
@@ -189,7 +190,7 @@ pub(super) fn seats_of(show: &Show, reservation: &Reservation) -> Vec<SeatLine> 
 pub(super) fn take_off(seats: &mut [SeatLine], discount: Discount) -> Result<&SeatLine, Refusal> {
     let dearest = seats.iter_mut().filter(|line| line.discount == 0).max_by_key(|line| line.amount);
     let line = dearest.filter(|line| discount.off(line.amount) > 0);
-    let line = line.ok_or(Refusal::WrongState("the voucher makes no further seat cheaper"))?;
+    let line = line.ok_or(Refusal::WrongState(Obstacle::VoucherWithoutEffect))?;
     line.discount = discount.off(line.amount);
     line.amount -= line.discount;
     Ok(line)

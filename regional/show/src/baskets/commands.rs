@@ -7,7 +7,7 @@ use types::{BasketId, Currency, UserId};
 use super::events::Failure;
 use super::intent::{Intent, NewCard, Part};
 use super::{day, parts};
-use crate::{Event, Refusal, Show, Terms};
+use crate::{Event, Obstacle, Refusal, Show, Terms};
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -52,6 +52,7 @@ pub enum BasketCommand {
         card: NewCard,
         currency: Currency,
     },
+    Gift(crate::gift_orders::GiftCommand),
 }
 
 pub(crate) fn decide(
@@ -61,13 +62,14 @@ pub(crate) fn decide(
     now: Timestamp,
 ) -> Result<Vec<Event>, Refusal> {
     match command {
+        BasketCommand::Gift(command) => crate::gift_orders::decide(show, command, now),
         BasketCommand::IssueCard { card, currency } => parts::issue_card(show, card, *currency),
         BasketCommand::UndoDebit(payment) => parts::undo_debit(show, *payment),
-        _ if show.book.is_some() => Err(Refusal::WrongState("this id does not belong to a show")),
+        _ if show.book.is_some() => Err(Refusal::WrongState(Obstacle::NotAShow)),
         BasketCommand::Hold { basket, part } => parts::hold(show, *basket, part, by, now),
         BasketCommand::Sell { basket, part, coin } => parts::sell(show, *basket, part, *coin, now),
         BasketCommand::Release { basket, part } => parts::release(show, *basket, part),
-        _ if !show.id().is_day() => Err(Refusal::WrongState("a show decides no basket")),
+        _ if !show.id().is_day() => Err(Refusal::WrongState(Obstacle::NoBaskets)),
         BasketCommand::Begin { intent, terms } => day::begin(show, intent, terms.as_deref()),
         BasketCommand::Commit(basket) => Ok(day::commit(show, *basket)),
         BasketCommand::Abort { basket, failure } => Ok(day::abort(show, *basket, failure.as_ref())),

@@ -7,7 +7,7 @@ use types::{BasketId, CinemaId, Currency, RegionName, ShowId};
 use super::events::{BasketEvent, Failure};
 use super::intent::Intent;
 use super::state::Status;
-use crate::{Command, Created, Event, Refusal, Show, ShowDetails, Terms, Visibility};
+use crate::{Command, Created, Event, Obstacle, Refusal, Show, ShowDetails, Terms, Visibility};
 
 /// The first event's content, without the cinema's name, address and time zone.
 pub fn day_facts(
@@ -35,6 +35,9 @@ pub(crate) fn takes(command: &Command) -> bool {
     matches!(
         command,
         Command::CancelItems(_)
+            | Command::StartPayment(_)
+            | Command::SettlePayment { .. }
+            | Command::ReturnStray { .. }
             | Command::Refund(_)
             | Command::SettleRefund { .. }
             | Command::RefundManually(_)
@@ -49,7 +52,7 @@ pub(super) fn begin(day: &Show, intent: &Intent, terms: Option<&Terms>) -> Resul
     }
     let has_food = intent.parts.iter().any(|part| part.reservation.show() == day.id());
     if has_food && intent.currency != day.plan.facts.currency {
-        return Err(Refusal::WrongState("the business day began in another currency"));
+        return Err(Refusal::WrongState(Obstacle::OtherCurrency));
     }
     let changed = (terms != day.terms()).then(|| Event::TermsChanged {
         terms: terms.cloned().map(Box::new),

@@ -11,9 +11,9 @@ use crate::book::{BookEvent, Debit};
 use crate::life_cycle::scheduled;
 use crate::payments::{coin_of, new_tickets};
 use crate::vouchers::VoucherEvent;
-use crate::{Cancellation, Event, Refusal, SeatLine, Show};
+use crate::{Cancellation, Event, Obstacle, Refusal, SeatLine, Show};
 
-const NOT_HELD: Refusal = Refusal::WrongState("the basket does not hold the reservation");
+const NOT_HELD: Refusal = Refusal::WrongState(Obstacle::NotInBasket);
 
 fn status(show: &Show, basket: BasketId, part: &Part) -> Option<PartStatus> {
     show.baskets.parts.get(&(basket, part.reservation)).copied()
@@ -35,7 +35,7 @@ pub(super) fn hold(
     }
     let (appraisal, mut events) = appraise(show, part.reservation, &part.goods, &part.discounts(), by, now)?;
     if (appraisal.due, appraisal.seats.len()) != (part.due(), part.tickets) {
-        return Err(Refusal::WrongState("the price has just changed"));
+        return Err(Refusal::WrongState(Obstacle::PriceChanged));
     }
     events.push(BasketEvent::Held { basket, reservation: part.reservation }.into());
     Ok(events)
@@ -95,7 +95,7 @@ pub(super) fn release(show: &Show, basket: BasketId, part: &Part) -> Result<Vec<
 
 /// Unlike a refund, it also returns the money to a card that was blocked since: no order could owe it.
 pub(super) fn undo_debit(show: &Show, payment: PaymentId) -> Result<Vec<Event>, Refusal> {
-    let event = match show.book.as_ref().ok_or(Refusal::WrongState("a show is no book"))?.debits.get(&payment)
+    let event = match show.book.as_ref().ok_or(Refusal::WrongState(Obstacle::NotABook))?.debits.get(&payment)
     {
         None => BookEvent::Voided { payment, declined: false },
         Some(&Debit::Taken { amount, put_back: 0, .. }) => {
@@ -107,7 +107,7 @@ pub(super) fn undo_debit(show: &Show, payment: PaymentId) -> Result<Vec<Event>, 
 }
 
 pub(super) fn issue_card(show: &Show, card: &NewCard, currency: Currency) -> Result<Vec<Event>, Refusal> {
-    if show.book.as_ref().ok_or(Refusal::WrongState("a show is no book"))?.codes.contains_key(&card.id) {
+    if show.book.as_ref().ok_or(Refusal::WrongState(Obstacle::NotABook))?.codes.contains_key(&card.id) {
         return Ok(Vec::new());
     }
     let paid = BasketEvent::CardPaid { card: card.id, tender: card.tender };

@@ -11,8 +11,8 @@ use crate::orders::{Canceling, cancellation, reserve};
 use crate::payments::{refund_ids, spread, with_refunds};
 use crate::versions::MONEY;
 use crate::{
-    Cancellation, Event, GivenBack, Method, Refusal, Reservation, ReservationStatus, Reserve, SalesChannel,
-    Show, WithId, acts_as_staff, chosen,
+    Cancellation, Event, GivenBack, Method, Obstacle, Refusal, Reservation, ReservationStatus, Reserve,
+    SalesChannel, Show, WithId, acts_as_staff, chosen,
 };
 
 /// How often in a row customers can exchange. Each exchange sends a mail, and adds a step to later refunds.
@@ -34,7 +34,7 @@ pub fn appraise(
         give_back(show, reservation, seats, by, by_staff, now, version)?;
     let count = show.trade_in(&reservation).map_or(0, |earlier| earlier.count).saturating_add(1);
     if !by_staff && count > MAX_EXCHANGES {
-        return Err(Refusal::WrongState("the seats were changed too often; ask the cinema"));
+        return Err(Refusal::WrongState(Obstacle::ChangedTooOften));
     }
     let lines = chosen(show, &reservation, seats)?;
     Ok(TradeIn {
@@ -64,16 +64,14 @@ fn give_back(
     version: u32,
 ) -> Result<Canceling, Refusal> {
     if reservation.status != ReservationStatus::Paid {
-        return Err(Refusal::WrongState("the reservation is not paid"));
+        return Err(Refusal::WrongState(Obstacle::NotPaid));
     }
     // Their price is unknown, so the customer would lose it.
     if reservation.is_imported() {
-        return Err(Refusal::WrongState(
-            "another system sold these tickets; only their seats can be changed",
-        ));
+        return Err(Refusal::WrongState(Obstacle::Imported));
     }
     if show.claimed_payments(&reservation).any(|payment| payment.is_disputed()) {
-        return Err(Refusal::WrongState("the payment is disputed"));
+        return Err(Refusal::WrongState(Obstacle::Disputed));
     }
     cancellation(show, reservation, seats, by_staff, by, at, version)
 }
@@ -89,7 +87,7 @@ pub(crate) fn decide(
         ExchangeCommand::Start { reserve, trade_in: Some(trade_in) } => {
             start(show, reserve, trade_in, by, now, version)
         }
-        ExchangeCommand::Start { .. } => Err(Refusal::WrongState("the tickets cannot be exchanged")),
+        ExchangeCommand::Start { .. } => Err(Refusal::WrongState(Obstacle::NotExchangeable)),
         ExchangeCommand::Take(command, _) if show.has_transferred(command.payment).is_some() => {
             Ok(Vec::new())
         }
@@ -109,7 +107,7 @@ fn start(
 ) -> Result<Vec<Event>, Refusal> {
     let facts = &show.plan.facts;
     if (facts.cinema, facts.currency) != (trade_in.cinema, trade_in.credit.currency) {
-        return Err(Refusal::WrongState("the show belongs to another cinema or has another currency"));
+        return Err(Refusal::WrongState(Obstacle::OtherCinema));
     }
     let given_back = if trade_in.reservation.show() == show.id() { trade_in.seats.len() } else { 0 };
     let mut events = reserve(show, command, given_back, by, now)?;

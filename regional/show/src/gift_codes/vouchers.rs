@@ -12,7 +12,7 @@ pub use super::carry::Offered;
 use crate::orders::{unpaid, within_change_limit};
 use crate::snapshot::packed;
 use crate::versions::MONEY;
-use crate::{Event, Refusal, Show, ShowStatus, Slot};
+use crate::{Event, Obstacle, Refusal, Show, ShowStatus, Slot};
 
 /// A younger redemption is still being processed by its request.
 const REQUEST_IS_LATE: SignedDuration = SignedDuration::from_secs(20);
@@ -211,9 +211,7 @@ fn best_seat(
 ) -> Result<(u32, i64), Refusal> {
     let lines = unpaid(show, id, now)?.value().seats.iter().filter(|line| line.discount == 0);
     let dearest = lines.max_by_key(|line| line.amount).map(|line| (line.seat, discount.off(line.amount)));
-    dearest
-        .filter(|(_, amount)| *amount > 0)
-        .ok_or(Refusal::WrongState("the voucher makes no further seat cheaper"))
+    dearest.filter(|(_, amount)| *amount > 0).ok_or(Refusal::WrongState(Obstacle::VoucherWithoutEffect))
 }
 
 impl Show {

@@ -11,8 +11,8 @@ use crate::life_cycle::scheduled;
 use crate::seating::seat;
 use crate::snapshot::packed;
 use crate::{
-    Contact, Event, Purpose, Refusal, Reservation, ReservationStatus, Seat, SeatLine, SeatStatus, SeatType,
-    Show, Ticket, Visibility,
+    Contact, Event, Obstacle, Purpose, Refusal, Reservation, ReservationStatus, Seat, SeatLine, SeatStatus,
+    SeatType, Show, Ticket, Visibility,
 };
 
 /// Keeps an entry below half a megabyte. The next command continues.
@@ -197,7 +197,7 @@ pub(crate) fn import(
             continue;
         }
         if sale.id.show() != show.id() || !ids.insert(sale.id) {
-            return Err(Refusal::WrongState("there is such a reservation already"));
+            return Err(Refusal::WrongState(Obstacle::ReservationExists));
         }
         events.push(Event::Reserved {
             reservation: sale.id,

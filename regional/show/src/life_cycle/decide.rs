@@ -10,7 +10,8 @@ use crate::payments::{refund_ids, spread};
 use crate::pricing::{change_terms, settle_canceled_show};
 use crate::versions::MONEY;
 use crate::{
-    Event, Refusal, Reservation, ReservationStatus, SalesChannel, Show, ShowStatus, Visibility, WithId,
+    Event, Obstacle, Refusal, Reservation, ReservationStatus, SalesChannel, Show, ShowStatus, Visibility,
+    WithId,
 };
 
 /// Keeps an entry of [`cancel_rest`] below half a megabyte, even if its orders are large and have many fees.
@@ -39,7 +40,7 @@ pub(crate) fn on_sale(show: &Show, channel: SalesChannel, now: Timestamp) -> Res
 pub(crate) fn change(show: &Show, command: &ChangeShow, now: Timestamp) -> Result<Vec<Event>, Refusal> {
     scheduled(show)?;
     if now >= show.begins_at() {
-        return Err(Refusal::WrongState("the show has begun"));
+        return Err(Refusal::WrongState(Obstacle::ShowBegun));
     }
     let mut events = Vec::new();
     if let Some(starts_at) = command.starts_at.filter(|at| *at != show.starts_at) {
@@ -72,7 +73,7 @@ fn change_details(show: &Show, command: &ChangeShow) -> Result<Option<Event>, Re
         return Ok(None);
     }
     if details.visibility == Visibility::Draft && show.has_sales() {
-        return Err(Refusal::WrongState("a show with sales cannot become a draft; make it private instead"));
+        return Err(Refusal::WrongState(Obstacle::NoDraftAfterSales));
     }
     let change = DetailsChange { format, details, was_format: facts.format, was: facts.details.clone() };
     Ok(Some(Event::DetailsChanged(Box::new(change))))
@@ -85,9 +86,7 @@ fn change_film(show: &Show, command: &ChangeShow) -> Result<Option<Event>, Refus
         (now.runtime_min, now.has_own_runtime) = (minutes, true);
     }
     if now.movie != was.movie && show.has_sales() {
-        return Err(Refusal::WrongState(
-            "the film of a show with sales cannot be replaced; cancel the show instead",
-        ));
+        return Err(Refusal::WrongState(Obstacle::NoOtherFilmAfterSales));
     }
     Ok((now != was).then(|| Event::FilmChanged(Box::new(FilmChange { now, was }))))
 }
@@ -106,7 +105,7 @@ pub(crate) fn cancel_show(show: &Show, reason: &str, version: u32) -> Result<Vec
 pub(crate) fn scheduled(show: &Show) -> Result<(), Refusal> {
     match show.status {
         ShowStatus::Scheduled => Ok(()),
-        ShowStatus::Canceled => Err(Refusal::WrongState("the show is canceled")),
+        ShowStatus::Canceled => Err(Refusal::WrongState(Obstacle::ShowCanceled)),
     }
 }
 
@@ -120,7 +119,7 @@ pub(crate) fn cancel_rest(
     version: u32,
 ) -> Result<Vec<Event>, Refusal> {
     if show.status != ShowStatus::Canceled {
-        return Err(Refusal::WrongState("the show is not canceled"));
+        return Err(Refusal::WrongState(Obstacle::ShowNotCanceled));
     }
     let mut ids = refund_ids(RefundId::new(show.id(), now, chance));
     let (mut events, mut credits) = (Vec::new(), 0);

@@ -7,7 +7,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::decide::scheduled;
 use crate::orders::follow_start;
-use crate::{Event, Refusal, Show};
+use crate::{Event, Obstacle, Refusal, Show};
 
 pub const MAX_DELAY_MIN: u16 = 180;
 /// With more notice than this, a show is rescheduled, which tells its customers.
@@ -31,10 +31,10 @@ pub(crate) fn delay(show: &Show, minutes: u16, now: Timestamp) -> Result<Vec<Eve
         return Ok(Vec::new());
     }
     if show.starts_at.duration_since(now) > EARLIEST {
-        return Err(Refusal::WrongState("the show is more than six hours away; change its start instead"));
+        return Err(Refusal::WrongState(Obstacle::ShowFarAway));
     }
     if now >= show.ends_at() {
-        return Err(Refusal::WrongState("the show is over"));
+        return Err(Refusal::WrongState(Obstacle::ShowOver));
     }
     let mut events = vec![Event::Delayed { minutes, was: show.delay_min }];
     events.extend(follow_start(show, show.starts_at + SignedDuration::from_mins(minutes.into()), now));

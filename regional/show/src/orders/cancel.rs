@@ -10,7 +10,7 @@ use super::state::{Reservation, ReservationStatus};
 use crate::payments::{refund_ids, spread, with_refunds};
 use crate::pricing::{Settlement, credited, settle, settle_canceled_show};
 use crate::seating::no_companion_alone;
-use crate::{Credit, DisputeStatus, Event, GivenBack, Quote, Refusal, Show, TicketStatus, WithId};
+use crate::{Credit, DisputeStatus, Event, GivenBack, Obstacle, Quote, Refusal, Show, TicketStatus, WithId};
 
 pub(crate) fn cancel(
     show: &Show,
@@ -24,7 +24,7 @@ pub(crate) fn cancel(
         ReservationStatus::Reserved | ReservationStatus::Paid => {}
         ReservationStatus::Canceled => return Ok(Vec::new()),
         ReservationStatus::Expired => return Err(Refusal::ReservationExpired),
-        ReservationStatus::Refunded => return Err(Refusal::WrongState("the reservation is refunded")),
+        ReservationStatus::Refunded => return Err(Refusal::WrongState(Obstacle::Refunded)),
     }
     no_payment_under_way(show, &reservation)?;
     let by_staff = acts_as_staff(command.by_staff, by, reservation.buyer());
@@ -32,7 +32,7 @@ pub(crate) fn cancel(
     if !by_staff
         && show.claimed_payments(&reservation).any(|p| p.dispute_status() == Some(DisputeStatus::Open))
     {
-        return Err(Refusal::WrongState("the payment is disputed"));
+        return Err(Refusal::WrongState(Obstacle::Disputed));
     }
     let canceling = cancellation(show, reservation, command.seats.as_deref(), by_staff, by, now, version)?;
     let refunds = spread(show, &reservation, canceling.quote.refund, refund_ids(command.refund));
@@ -90,7 +90,7 @@ pub(crate) fn cancellation(
     let admitted =
         |seat: u32| reservation.tickets().any(|t| t.seat == seat && t.status == TicketStatus::Admitted);
     if !by_staff && lines.iter().any(|line| admitted(line.seat)) {
-        return Err(Refusal::WrongState("a ticket of it was used"));
+        return Err(Refusal::WrongState(Obstacle::TicketUsed));
     }
     let settlement = settle(show, &reservation, &lines, by_staff, now, version)?;
     let kept = reservation.seats.iter().filter(|line| !lines.contains(line));

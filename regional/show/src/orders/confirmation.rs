@@ -5,23 +5,23 @@ use types::ReservationId;
 use super::contact::Contact;
 use super::decide::ended;
 use super::state::{Reservation, ReservationStatus};
-use crate::{Event, Refusal, Show};
+use crate::{Event, Obstacle, Refusal, Show};
 
 /// Refuses a confirmation that nobody could use. An unpaid reservation has none yet, but its contact can be corrected.
 pub fn check_confirmation(reservation: &Reservation, has_new_contact: bool) -> Result<(), Refusal> {
     if reservation.is_imported() {
-        return Err(Refusal::WrongState("another system sold these tickets, so they get no mail"));
+        return Err(Refusal::WrongState(Obstacle::ImportedGetNoMail));
     }
     match reservation.status {
         ReservationStatus::Paid => {}
         ReservationStatus::Reserved if has_new_contact => {}
         ReservationStatus::Reserved => {
-            return Err(Refusal::WrongState("the reservation is not paid; there is no confirmation yet"));
+            return Err(Refusal::WrongState(Obstacle::NoConfirmationYet));
         }
         _ => return Err(ended(reservation)),
     }
     if reservation.customer.is_none() && reservation.contact.is_none() && !has_new_contact {
-        return Err(Refusal::WrongState("the reservation has no address"));
+        return Err(Refusal::WrongState(Obstacle::NoAddress));
     }
     Ok(())
 }

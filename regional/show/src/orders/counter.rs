@@ -18,7 +18,8 @@ const SEATS_OF_CUSTOMER: u32 = 10;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PayAtCounter {
-    /// Whether customers with a confirmed email address can choose it. Staff always can.
+    /// Whether customers with a confirmed email address can choose it. Staff always can, and so can the customers of
+    /// a cinema that takes no payments online.
     pub online: bool,
     /// Unpaid seats return to sale this many minutes before the start.
     #[schema(maximum = 1440, example = 30)]
@@ -57,8 +58,12 @@ impl Show {
 }
 
 /// Whether the cinema lets this reservation's owner choose the counter. The guests of partners have no confirmed address.
-pub fn offers_counter_online(show: &Show, reservation: &Reservation) -> Result<(), Refusal> {
-    if show.counter_terms().online && reservation.customer.is_some() {
+pub fn offers_counter_online(
+    show: &Show,
+    reservation: &Reservation,
+    is_only_way: bool,
+) -> Result<(), Refusal> {
+    if (is_only_way || show.counter_terms().online) && reservation.customer.is_some() {
         return Ok(());
     }
     Err(Refusal::CounterNotOffered("only the cinema's staff can keep these seats for the counter"))
@@ -68,6 +73,7 @@ pub(crate) fn keep_for_counter(
     show: &Show,
     id: ReservationId,
     by_staff: bool,
+    is_only_way: bool,
     by: Option<UserId>,
     now: Timestamp,
 ) -> Result<Vec<Event>, Refusal> {
@@ -80,7 +86,7 @@ pub(crate) fn keep_for_counter(
     }
     let serves = acts_as_staff(by_staff, by, reservation.buyer());
     if !serves {
-        offers_counter_online(show, &reservation)?;
+        offers_counter_online(show, &reservation, is_only_way)?;
     }
     on_sale(show, SalesChannel::Counter, now)?;
     let release = show.begins_at() - SignedDuration::from_mins(show.counter_terms().release_min.into());
@@ -118,11 +124,12 @@ fn waiting_seats<'a>(reservations: impl Iterator<Item = WithId<'a, Reservation>>
 /// Moves the deadlines together with the show. If it begins much earlier, customers keep the time of a hold to react.
 pub(crate) fn follow_start(show: &Show, begins_at: Timestamp, now: Timestamp) -> impl Iterator<Item = Event> {
     let shift = begins_at.duration_since(show.begins_at());
-    show.reservations.values().filter(|order| order.waits_for_counter()).map(move |order| {
+    let kept = show.reservations.values().filter(|order| order.waits_for_counter()).map(move |order| {
         let was = order.expires_at.time();
         Event::Extended {
             reservation: order.id,
             expires_at: (was + shift).max(was.min(now + show.plan.hold())),
         }
-    })
+    });
+    kept.chain(crate::waiting::follow_start(show, begins_at, now))
 }

@@ -16,9 +16,9 @@ use crate::gift_codes::carry;
 use crate::life_cycle::on_sale;
 use crate::payments::lapse;
 use crate::pricing::{SalesChannel, within_category_limits, within_channels};
-use crate::seating::{best, name_places, no_companion_alone, no_single_gaps, price_seats};
+use crate::seating::{DEFAULT_CATEGORY, best, name_places, no_companion_alone, no_single_gaps, price_seats};
 use crate::versions::MONEY;
-use crate::{Event, Moment, Refusal, SeatSelection, Show, Slot, WithId};
+use crate::{Event, Moment, Obstacle, Refusal, SeatSelection, Show, Slot, WithId};
 
 /// `given_back`: the number of seats in this show that the customer exchanges for the new ones.
 pub(crate) fn reserve(
@@ -48,7 +48,7 @@ fn hold(
 ) -> Result<Vec<Event>, Refusal> {
     if show.reservations.contains_key(&command.id) {
         // Callers draw ids at random. Two callers must never share one reservation.
-        return Err(Refusal::WrongState("there is such a reservation already"));
+        return Err(Refusal::WrongState(Obstacle::ReservationExists));
     }
     let (customer, origin) = (command.customer, command.origin);
     let by_staff = acts_as_staff(command.by_staff, by, customer);
@@ -57,7 +57,10 @@ fn hold(
     let seats = match &command.selection {
         SeatSelection::Seats(seats) => price_seats(show, &name_places(show, seats, None, &barred)?, None)?,
         SeatSelection::Best { count, kind, category } => {
-            best(show, *count, *kind, category.as_deref(), &barred)?
+            best(show, &vec![category.as_deref().unwrap_or(DEFAULT_CATEGORY); *count], *kind, &barred)?
+        }
+        SeatSelection::Party { categories, kind } => {
+            best(show, &Vec::from_iter(categories.iter().map(String::as_str)), *kind, &barred)?
         }
     };
     no_companion_alone(show, &indices(&seats))?;
@@ -80,13 +83,13 @@ fn hold(
             match command.selection {
                 SeatSelection::Seats(_) => no_barred_seats(show, &seats, origin, now),
                 // The search has excluded them.
-                SeatSelection::Best { .. } => Ok(()),
+                SeatSelection::Best { .. } | SeatSelection::Party { .. } => Ok(()),
             }
         }),
         (Rule::SingleSeatGap, &|| match command.selection {
             SeatSelection::Seats(_) => no_single_gaps(show, seats.iter().map(|line| line.seat), None),
             // The search leaves a single free seat only if it has no alternative.
-            SeatSelection::Best { .. } => Ok(()),
+            SeatSelection::Best { .. } | SeatSelection::Party { .. } => Ok(()),
         }),
     ];
     let waived = held_to(checks, by_staff)?;
@@ -133,6 +136,10 @@ pub(crate) fn change_seats(
     // staff waived it or another reservation used it up.
     let more = seats.len().saturating_sub(reservation.seats.len());
     let limited = |check: &dyn Fn() -> Result<(), Refusal>| if more == 0 { Ok(()) } else { check() };
+    // The long deadline of an offer is only for the seats that its customer has waited for.
+    if let Some(limit) = show.waiting.offered(reservation.id).filter(|limit| seats.len() > (*limit).into()) {
+        return Err(Refusal::SeatLimit { limit: limit.into() });
+    }
     if reservation.pays_at_counter {
         limited(&|| within_quota(show, &reservation, more, serves))?;
     }
@@ -205,13 +212,13 @@ fn reserved(show: &Show, id: ReservationId) -> Result<WithId<'_, Reservation>, R
     match reservation.status {
         ReservationStatus::Reserved => Ok(reservation),
         ReservationStatus::Expired => Err(Refusal::ReservationExpired),
-        ReservationStatus::Paid => Err(Refusal::WrongState("the reservation is paid")),
-        ReservationStatus::Canceled => Err(Refusal::WrongState("the reservation is canceled")),
-        ReservationStatus::Refunded => Err(Refusal::WrongState("the reservation is refunded")),
+        ReservationStatus::Paid => Err(Refusal::WrongState(Obstacle::Paid)),
+        ReservationStatus::Canceled => Err(Refusal::WrongState(Obstacle::Canceled)),
+        ReservationStatus::Refunded => Err(Refusal::WrongState(Obstacle::Refunded)),
     }
 }
 
-pub(crate) const IN_BASKET: Refusal = Refusal::WrongState("a till is selling seats; try again in a moment");
+pub(crate) const IN_BASKET: Refusal = Refusal::WrongState(Obstacle::TillIsSelling);
 
 pub(crate) fn no_payment_under_way(show: &Show, reservation: &Reservation) -> Result<(), Refusal> {
     if show.is_in_basket(reservation) {
@@ -259,7 +266,7 @@ pub fn chosen<'a>(
 pub(crate) fn ended(reservation: &Reservation) -> Refusal {
     match reservation.status {
         ReservationStatus::Expired => Refusal::ReservationExpired,
-        ReservationStatus::Refunded => Refusal::WrongState("the reservation is refunded"),
-        _ => Refusal::WrongState("the reservation is canceled"),
+        ReservationStatus::Refunded => Refusal::WrongState(Obstacle::Refunded),
+        _ => Refusal::WrongState(Obstacle::Canceled),
     }
 }

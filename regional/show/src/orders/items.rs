@@ -10,7 +10,7 @@ use super::state::{Reservation, ReservationStatus};
 use crate::life_cycle::on_sale;
 use crate::payments::{refund_ids, spread};
 use crate::pricing::{Refundable, credited};
-use crate::{Credit, Event, OrderedItem, Quote, Refusal, SalesChannel, Show, Terms};
+use crate::{Credit, Event, Obstacle, OrderedItem, Quote, Refusal, SalesChannel, Show, Terms};
 
 /// The event that replaces the items `had` of a reservation, unless they are the `wanted` ones.
 pub(crate) fn order_items(
@@ -48,12 +48,12 @@ pub(crate) fn hand_out(show: &Show, id: ReservationId, by: Option<UserId>) -> Re
         return Err(Refusal::OwnOrder);
     }
     if reservation.status != ReservationStatus::Paid {
-        return Err(Refusal::WrongState("the reservation is not paid"));
+        return Err(Refusal::WrongState(Obstacle::NotPaid));
     }
     let order = reservation.order.as_deref().filter(|order| !order.items.is_empty());
     match order.map(|order| order.handed_out_at) {
-        None => Err(Refusal::WrongState("the reservation has no food or drink")),
-        Some(Some(_)) => Err(Refusal::WrongState("food and drink were handed out already")),
+        None => Err(Refusal::WrongState(Obstacle::NoItems)),
+        Some(Some(_)) => Err(Refusal::WrongState(Obstacle::HandedOut)),
         Some(None) => Ok(vec![Event::ItemsHandedOut { reservation: id }]),
     }
 }
@@ -86,10 +86,10 @@ fn take_back(
     items: &[OrderedItem],
 ) -> Result<(Vec<Credit>, Quote), Refusal> {
     let lines = Refundable::of(show, reservation).filter(|_| reservation.status == ReservationStatus::Paid);
-    let lines = lines.ok_or(Refusal::WrongState("the reservation is not paid"))?;
+    let lines = lines.ok_or(Refusal::WrongState(Obstacle::NotPaid))?;
     no_payment_under_way(show, reservation)?;
     if reservation.order.as_ref().is_some_and(|order| order.handed_out_at.is_some()) {
-        return Err(Refusal::WrongState("food and drink were handed out already; refund them instead"));
+        return Err(Refusal::WrongState(Obstacle::HandedOutNeedRefund));
     }
     let credits = lines.items(items)?;
     let refund = credits.iter().map(|credit| credit.gross).sum();

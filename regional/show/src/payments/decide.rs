@@ -9,7 +9,9 @@ use super::commands::{Outcome, StartPayment};
 use super::method::{Method, Settler};
 use super::state::{Payment, PaymentStatus};
 use crate::orders::{is_same, no_payment_under_way, unpaid};
-use crate::{Event, Line, Refusal, Reservation, ReservationStatus, Show, ShowStatus, WithId, exchange};
+use crate::{
+    Event, Line, Obstacle, Refusal, Reservation, ReservationStatus, Show, ShowStatus, WithId, exchange,
+};
 
 pub(crate) fn start_payment(
     show: &Show,
@@ -18,13 +20,13 @@ pub(crate) fn start_payment(
     now: Timestamp,
 ) -> Result<Vec<Event>, Refusal> {
     if show.payments.contains_key(&command.id) {
-        return Err(Refusal::WrongState("there is such a payment already"));
+        return Err(Refusal::WrongState(Obstacle::PaymentExists));
     }
     let reservation = unpaid(show, command.reservation, now)?;
     let due = show.due_minor(&reservation);
     let amount = command.limit.map_or(due, |limit| limit.clamp(0, due));
     if amount == 0 && due > 0 {
-        return Err(Refusal::WrongState("the means of payment has no balance"));
+        return Err(Refusal::WrongState(Obstacle::NoBalance));
     }
     let method = command.method.facts();
     let is_at_counter = method.settler == Settler::Counter;

@@ -13,7 +13,7 @@ use super::rounding::{coin_of, round};
 use super::state::{Payment, RefundStatus};
 use crate::exchange::ExchangeCommand;
 use crate::orders::is_same;
-use crate::{CashFlow, Command, CommandRequest, Event, GivenBack, Refusal, Show, WithId};
+use crate::{CashFlow, Command, CommandRequest, Event, GivenBack, Obstacle, Refusal, Show, WithId};
 
 /// The reason of a payment whose cash waits for the customer.
 pub const CASH_NOT_COLLECTED: &str = "cash_not_collected";
@@ -82,11 +82,11 @@ pub(crate) fn refund_manually(
 ) -> Result<Vec<Event>, Refusal> {
     let payment = payment_for(show, command.payment, by)?;
     if payment.dispute_status() == Some(DisputeStatus::Open) {
-        return Err(Refusal::WrongState("the payment is disputed"));
+        return Err(Refusal::WrongState(Obstacle::Disputed));
     }
     let owed = payment.outstanding();
     if owed == 0 {
-        return Err(Refusal::WrongState("no money is owed for this payment"));
+        return Err(Refusal::WrongState(Obstacle::NothingOwed));
     }
     let amount = command.amount.map_or(owed, |amount| payment.value_of(amount, owed));
     if amount <= 0 || amount > owed {
@@ -109,13 +109,10 @@ pub(crate) fn reverse_handout(
     by: Option<UserId>,
 ) -> Result<Vec<Event>, Refusal> {
     let payment = payment_for(show, command.payment, by)?;
-    let handout =
-        payment.last_handout().ok_or(Refusal::WrongState("nothing of this payment was handed out"))?;
+    let handout = payment.last_handout().ok_or(Refusal::WrongState(Obstacle::NothingHandedOut))?;
     // A cashier could otherwise turn a transfer that the customer has received into cash.
     if handout.cash.is_none() && !command.by_manager {
-        return Err(Refusal::WrongState(
-            "only a manager can reverse a refund that was not paid from a drawer",
-        ));
+        return Err(Refusal::WrongState(Obstacle::NeedsManager));
     }
     Ok(vec![Event::HandoutReversed { payment: payment.id, handout }])
 }

@@ -8,7 +8,7 @@ use super::state::{Payment, PaymentStatus, RefundStatus};
 use crate::orders::{is_same, no_payment_under_way};
 use crate::pricing::{Named, Refundable, credited};
 use crate::versions::MONEY;
-use crate::{Event, Refusal, ReservationStatus, Show, chosen};
+use crate::{Event, Obstacle, Refusal, ReservationStatus, Show, chosen};
 
 pub(crate) fn refund(
     show: &Show,
@@ -24,11 +24,11 @@ pub(crate) fn refund(
     match payment.status {
         PaymentStatus::Completed | PaymentStatus::PartiallyRefunded => {}
         PaymentStatus::Pending => return Err(Refusal::PaymentUnderWay(payment.id)),
-        PaymentStatus::Failed => return Err(Refusal::WrongState("the payment failed; nothing was charged")),
+        PaymentStatus::Failed => return Err(Refusal::WrongState(Obstacle::PaymentFailed)),
         PaymentStatus::Refunded => return Err(Refusal::RefundTooLarge { remainder: 0 }),
     }
     if payment.is_disputed() {
-        return Err(Refusal::WrongState("the payment is disputed"));
+        return Err(Refusal::WrongState(Obstacle::Disputed));
     }
     let reservation = show.reservation_of(&payment);
     let lines = Refundable::of(show, &reservation).filter(|_| !payment.unclaimed);
@@ -51,7 +51,7 @@ pub(crate) fn refund(
     let is_whole = is_last && !payment.unclaimed && amount == remainder;
     let only_repeats = is_whole && reservation.status == ReservationStatus::Paid && payment.remainder() == 0;
     if only_repeats && reservation.total_minor() == 0 {
-        return Err(Refusal::WrongState("the refund would void free tickets; refund manually"));
+        return Err(Refusal::WrongState(Obstacle::VoidsFreeTickets));
     }
     // The refunds that failed left the tickets valid, and so does their repetition.
     let keeps_seats = named.is_some() || (only_repeats && version >= MONEY);
@@ -86,10 +86,10 @@ fn named_lines(
     if seats.is_empty() && items.is_empty() {
         return Ok(None);
     }
-    let lines = lines.ok_or(Refusal::WrongState("the payment has bought no tickets"))?;
+    let lines = lines.ok_or(Refusal::WrongState(Obstacle::BoughtNothing))?;
     if payment.owed() > 0 {
         // The refund would count against the debt, and not against the lines.
-        return Err(Refusal::WrongState("money is owed for this payment; return that first"));
+        return Err(Refusal::WrongState(Obstacle::MoneyOwed));
     }
     let reservation = show.reservation_of(payment);
     let seats = if seats.is_empty() { Vec::new() } else { chosen(show, &reservation, Some(seats))? };

@@ -11,7 +11,7 @@ use super::events::{Credit, LineId};
 use super::order::OrderedItem;
 use super::tax::{self, MAX_TAXES, Rate};
 use super::terms::{FeeBasis, Terms};
-use crate::{Refusal, Reservation, Show};
+use crate::{Obstacle, Refusal, Reservation, Show};
 
 /// Shares of tax are added up in these fractions of a minor unit before they are rounded.
 const FRACTIONS: i128 = 1 << 20;
@@ -119,7 +119,7 @@ impl Account {
             let mut unnamed = self.numbered().filter(|(at, _)| found.iter().all(|(named, _)| named != at));
             let line =
                 unnamed.find(|(_, part)| part.subject == subject && (1..=part.quantity).contains(&quantity));
-            let (at, _) = line.ok_or(Refusal::WrongState("the order does not have that many of an item"))?;
+            let (at, _) = line.ok_or(Refusal::WrongState(Obstacle::TooFewItems))?;
             found.push((at, quantity));
         }
         Ok(found)

@@ -14,7 +14,7 @@ use types::ShowId;
 
 pub use self::store::{AuditNote, MAX_BYTES, MAX_RECORDS, Record, Store, StoreId};
 use crate::snapshot::packed;
-use crate::{Command, CommandRecord, Decision, Event, Refusal};
+use crate::{Command, CommandRecord, Decision, Event, Obstacle, Refusal};
 
 /// The number of latest stores whose repetitions are recognised. A sender repeats a store for some seconds.
 pub const REMEMBERED: usize = 256;
@@ -86,10 +86,10 @@ impl Records {
     /// A repetition and a conflict are both [`Decision::Already`]; [`Self::outcome`] tells which.
     pub(crate) fn decide(&self, command: &Command) -> Decision {
         let Command::Store(store) = command else {
-            return Decision::Refuse(Refusal::WrongState("this id does not belong to a show"));
+            return Decision::Refuse(Refusal::WrongState(Obstacle::NotAShow));
         };
         match store.check() {
-            Err(why) => Decision::Refuse(Refusal::WrongState(why)),
+            Err(_) => Decision::Refuse(Refusal::WrongState(Obstacle::RecordsTooLarge)),
             Ok(()) if store.after == self.revision => Decision::Do(vec![Event::Stored(store.clone())]),
             Ok(()) => Decision::Already,
         }

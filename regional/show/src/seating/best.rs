@@ -19,38 +19,43 @@ const ORPHAN_COST: f32 = 1_000.0;
 /// The best `count` free seats that have a price in `category`; `None` if fewer are free. Without `kind`:
 /// standard seats or, if the hall has none, any except accessible and companion seats.
 pub fn best_seats(show: &Show, count: usize, kind: Option<SeatType>, category: &str) -> Option<Vec<u32>> {
-    best_seats_except(show, count, kind, category, |_| false)
+    best_seats_except(show, count, kind, &[category], |_| false)
 }
 
-/// As [`best_seats`], without the seats that are `excluded`.
+/// As [`best_seats`], with a price in all `categories`, and without the seats that are `excluded`.
 pub(crate) fn best_seats_except(
     show: &Show,
     count: usize,
     kind: Option<SeatType>,
-    category: &str,
+    categories: &[&str],
     excluded: impl Fn(u32) -> bool,
 ) -> Option<Vec<u32>> {
     if count == 0 {
         return None;
     }
-    let open = (0..).zip(open_seats(show, kind, category));
+    let open = (0..).zip(open_seats(show, kind, categories));
     let open: Vec<bool> = open.map(|(seat, is_open)| is_open && !excluded(seat)).collect();
-    side_by_side(show, &open, count).or_else(|| near_each_other(show, &open, count))
+    best_among(show, &open, count)
+}
+
+/// `open` says of each seat whether it may be chosen. `count` is at least 1.
+pub(crate) fn best_among(show: &Show, open: &[bool], count: usize) -> Option<Vec<u32>> {
+    side_by_side(show, open, count).or_else(|| near_each_other(show, open, count))
 }
 
 /// The number of seats from which such a request could choose.
-pub fn free_of(show: &Show, kind: Option<SeatType>, category: &str) -> usize {
-    open_seats(show, kind, category).into_iter().filter(|open| *open).count()
+pub fn free_of(show: &Show, kind: Option<SeatType>, categories: &[&str]) -> usize {
+    open_seats(show, kind, categories).into_iter().filter(|open| *open).count()
 }
 
 /// For each seat, whether the request may get it.
-fn open_seats(show: &Show, kind: Option<SeatType>, category: &str) -> Vec<bool> {
+fn open_seats(show: &Show, kind: Option<SeatType>, categories: &[&str]) -> Vec<bool> {
     let kind = kind.or_else(|| general_kind(&show.plan));
     let open = (0..show.plan.present().end).map(|seat| {
         let place = show.plan.place(seat);
         let wanted = kind.map_or_else(|| place.kind.is_general(), |kind| place.kind == kind);
         let is_free = show.is_available(seat) && show.status == ShowStatus::Scheduled;
-        is_free && wanted && show.plan.price(seat, category).is_some()
+        is_free && wanted && categories.iter().all(|category| show.plan.price(seat, category).is_some())
     });
     open.collect()
 }

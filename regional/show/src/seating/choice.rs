@@ -11,7 +11,7 @@ use super::state::SeatState;
 use crate::{Refusal, SeatLine, Show};
 
 /// The category in which a seat is sold if the buyer names none.
-pub(super) const DEFAULT_CATEGORY: &str = "adult";
+pub(crate) const DEFAULT_CATEGORY: &str = "adult";
 
 /// Prices the requested seats. Each must be free (or held by `own`), be named once and have a price. Seats that `own`
 /// keeps in the same category keep their price. A refusal lists all seats that are unknown or taken.
@@ -66,29 +66,29 @@ fn kept_price(show: &Show, own: Option<ReservationId>, seat: u32, category: &str
 
 pub(crate) fn best(
     show: &Show,
-    count: usize,
+    categories: &[&str],
     kind: Option<SeatType>,
-    category: Option<&str>,
     barred_until: &dyn Fn(u32) -> Option<Timestamp>,
 ) -> Result<Vec<SeatLine>, Refusal> {
+    let count = categories.len();
     if count == 0 {
         return Err(Refusal::NoSeats);
     }
-    let category = category.unwrap_or(DEFAULT_CATEGORY);
-    let found = best_seats_except(show, count, kind, category, |seat| barred_until(seat).is_some());
+    let distinct = Vec::from_iter(BTreeSet::from_iter(categories.iter().copied()));
+    let found = best_seats_except(show, count, kind, &distinct, |seat| barred_until(seat).is_some());
     let Some(seats) = found else {
-        let free = free_of(show, kind, category);
+        let free = free_of(show, kind, &distinct);
         let until = show.plan.present().filter_map(barred_until).max();
         return Err(match until.filter(|_| free >= count) {
             Some(until) => Refusal::HoldLimit { until, seats: Vec::new() },
             None => Refusal::NotEnoughSeats { free },
         });
     };
-    let line = |seat: u32| {
+    let line = |(seat, category): (u32, &str)| {
         let amount = show.plan.price(seat, category)?;
         Some(SeatLine { seat, category: category.to_owned(), amount, discount: 0 })
     };
-    Ok(seats.into_iter().filter_map(line).collect())
+    Ok(seats.into_iter().zip(categories.iter().copied()).filter_map(line).collect())
 }
 
 /// If the show has the rule against single gaps, refuses seats that would leave one free seat between taken

@@ -14,6 +14,8 @@ pub enum SeatSelection {
     Seats(Vec<(String, Option<String>)>),
     /// The best seats that are free when the command is decided.
     Best { count: usize, kind: Option<SeatType>, category: Option<String> },
+    /// As [`Self::Best`], with a category for each seat.
+    Party { categories: Vec<String>, kind: Option<SeatType> },
 }
 
 /// Moves a paid customer to other free seats.

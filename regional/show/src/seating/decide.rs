@@ -11,7 +11,9 @@ use super::events::SeatMove;
 use super::state::SeatStatus;
 use crate::life_cycle::{on_sale, scheduled};
 use crate::orders::{ended, is_same};
-use crate::{Event, Line, Refusal, Reservation, ReservationStatus, Show, ShowStatus, TicketStatus, chosen};
+use crate::{
+    Event, Line, Obstacle, Refusal, Reservation, ReservationStatus, Show, ShowStatus, TicketStatus, chosen,
+};
 
 /// Takes free seats off sale. Seats that are already blocked stay blocked.
 pub(crate) fn block(show: &Show, names: &[String], reason: &str) -> Result<Vec<Event>, Refusal> {
@@ -57,13 +59,13 @@ pub(crate) fn move_seats(
     now: Timestamp,
 ) -> Result<Vec<Event>, Refusal> {
     if show.status == ShowStatus::Canceled {
-        return Err(Refusal::WrongState("the show is canceled"));
+        return Err(Refusal::WrongState(Obstacle::ShowCanceled));
     }
     let reservation = show.reservations.get(&command.reservation).ok_or(Refusal::UnknownReservation)?;
     match reservation.status {
         ReservationStatus::Paid => {}
         ReservationStatus::Reserved => {
-            return Err(Refusal::WrongState("the reservation is not paid; change its seats instead"));
+            return Err(Refusal::WrongState(Obstacle::NoTicketsToMove));
         }
         _ => return Err(ended(&reservation)),
     }
@@ -82,7 +84,7 @@ pub(crate) fn move_seats(
         }
         let is_valid = |status| matches!(status, TicketStatus::Valid | TicketStatus::Admitted);
         let void = reservation.tickets().find(|ticket| ticket.seat == line.seat && is_valid(ticket.status));
-        let void = void.ok_or(Refusal::WrongState("a seat has no valid ticket"))?.id;
+        let void = void.ok_or(Refusal::WrongState(Obstacle::NoValidTicket))?.id;
         let ticket = TicketId::new(show.id(), now, command.chance.wrapping_add(n));
         moves.push(SeatMove { from: line.seat, to, void, ticket });
     }
@@ -112,20 +114,20 @@ const ADMISSION_PERIOD: SignedDuration = SignedDuration::from_hours(1);
 fn customer_may_move(show: &Show, reservation: &Reservation, now: Timestamp) -> Result<(), Refusal> {
     on_sale(show, crate::SalesChannel::Online, now)?;
     if show.plan.facts.rules.free_seating {
-        return Err(Refusal::WrongState("the show has free seating"));
+        return Err(Refusal::WrongState(Obstacle::FreeSeating));
     }
     if show.starts_at.duration_since(now) < ADMISSION_PERIOD {
-        return Err(Refusal::WrongState("the show begins soon; only staff can change seats now"));
+        return Err(Refusal::WrongState(Obstacle::ShowBeginsSoon));
     }
     // Replaced tickets count too: a scanner that was offline may have admitted one.
     if reservation.tickets.iter().any(|ticket| ticket.passages > 0) {
-        return Err(Refusal::WrongState("a ticket of it was used"));
+        return Err(Refusal::WrongState(Obstacle::TicketUsed));
     }
     if show.payments_of(reservation).any(|payment| payment.is_disputed()) {
-        return Err(Refusal::WrongState("the payment is disputed"));
+        return Err(Refusal::WrongState(Obstacle::Disputed));
     }
     if reservation.moves >= MAX_MOVES {
-        return Err(Refusal::WrongState("the seats were changed too often; ask the cinema"));
+        return Err(Refusal::WrongState(Obstacle::ChangedTooOften));
     }
     Ok(())
 }
@@ -134,7 +136,7 @@ fn customer_may_move(show: &Show, reservation: &Reservation, now: Timestamp) -> 
 fn same_price(show: &Show, line: &Line, to: u32) -> Result<(), Refusal> {
     let price = |seat: u32| show.plan.price(seat, show.category(line.category));
     if price(to).is_none() || price(to) != price(line.seat) {
-        return Err(Refusal::WrongState("a new seat has another price; exchange the ticket instead"));
+        return Err(Refusal::WrongState(Obstacle::OtherPrice));
     }
     Ok(())
 }

@@ -15,7 +15,7 @@ use super::plan::Plan;
 use super::seat_type::SeatType;
 use crate::orders::{cancellation, no_payment_under_way};
 use crate::payments::{refund_ids, spread};
-use crate::{ChangeShow, Event, PriceLine, Refusal, Show, life_cycle};
+use crate::{ChangeShow, Event, Obstacle, PriceLine, Refusal, Show, life_cycle};
 
 /// The state keeps every hall that the show has had.
 const MAX_HALLS: usize = 20;
@@ -39,7 +39,7 @@ pub(crate) fn change_hall(
         return Err(Refusal::ShowChanged { revision: show.revision });
     }
     if show.plan.halls() >= MAX_HALLS {
-        return Err(Refusal::WrongState("the show has changed its hall too often"));
+        return Err(Refusal::WrongState(Obstacle::HallChangedTooOften));
     }
     let mut plan = Plan::clone(&show.plan);
     plan.move_to(&command.hall, command.rows.clone());

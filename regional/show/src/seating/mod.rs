@@ -15,8 +15,9 @@ mod plan;
 mod seat_type;
 mod state;
 
+pub(crate) use best::best_among;
 pub use best::best_seats;
-pub(crate) use choice::{best, no_companion_alone, no_single_gaps, price_seats};
+pub(crate) use choice::{DEFAULT_CATEGORY, best, no_companion_alone, no_single_gaps, price_seats};
 pub use commands::{ChangeHall, MoveSeats, SeatSelection};
 pub(crate) use decide::{block, move_seats, unblock};
 pub use events::{HallChange, PlanRow, PlanSeat, SeatMove, ShowHall};

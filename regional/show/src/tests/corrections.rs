@@ -1,6 +1,7 @@
 //! Tests corrections of shows on sale, of paid seats and of addresses.
 
 use super::*;
+use crate::Obstacle;
 
 fn refusal(stage: &mut Stage, command: Command) -> Refusal {
     refused(stage.execute(command)).unwrap_err()
@@ -32,7 +33,7 @@ fn own_move(stage: &mut Stage, reservation: ReservationId, from: &str, to: &str)
 #[track_caller]
 fn assert_wrong_state(result: Result<(), Refusal>, part: &str) {
     let refusal = result.unwrap_err();
-    assert!(matches!(refusal, Refusal::WrongState(why) if why.contains(part)), "{refusal:?}");
+    assert!(matches!(refusal, Refusal::WrongState(why) if why.detail().contains(part)), "{refusal:?}");
 }
 
 /// Each ticket's seat and status.
@@ -272,7 +273,7 @@ fn a_customer_cannot_move_after_an_admission_even_with_a_replaced_ticket() {
 
 #[test]
 fn a_customer_cannot_move_while_the_payment_is_disputed() {
-    let disputed = Err(Refusal::WrongState("the payment is disputed"));
+    let disputed = Err(Refusal::WrongState(Obstacle::Disputed));
     for (status, expected) in [
         (DisputeStatus::Open, disputed.clone()),
         (DisputeStatus::Lost, disputed),
@@ -309,10 +310,7 @@ fn a_corrected_address_replaces_the_old_one() {
     assert_eq!(refusal(&mut stage, confirm(unpaid, Some("ada@example.org"))), Refusal::ReservationExpired);
     let nameless = stage.reserve_with(Wanted::seats(&["A3"])).unwrap();
     stage.start_payment(nameless, Method::Cash).unwrap();
-    assert_eq!(
-        refusal(&mut stage, confirm(nameless, None)),
-        Refusal::WrongState("the reservation has no address")
-    );
+    assert_eq!(refusal(&mut stage, confirm(nameless, None)), Refusal::WrongState(Obstacle::NoAddress));
 }
 
 /// The card's prices may have been computed before a manager changed the show.
@@ -334,7 +332,7 @@ fn the_prices_of_a_card_do_not_replace_those_set_by_hand() {
 #[test]
 fn a_customer_cannot_cancel_while_a_dispute_is_open() {
     for (status, by_staff, expected) in [
-        (DisputeStatus::Open, false, Err(Refusal::WrongState("the payment is disputed"))),
+        (DisputeStatus::Open, false, Err(Refusal::WrongState(Obstacle::Disputed))),
         (DisputeStatus::Open, true, Ok(())),
         (DisputeStatus::Won, false, Ok(())),
     ] {
@@ -362,10 +360,7 @@ fn repeating_a_failed_refund_does_not_void_a_free_ticket() {
         reason: "again".into(),
         lines: NamedLines::default(),
     };
-    assert_eq!(
-        refusal(&mut stage, Command::Refund(again)),
-        Refusal::WrongState("the refund would void free tickets; refund manually")
-    );
+    assert_eq!(refusal(&mut stage, Command::Refund(again)), Refusal::WrongState(Obstacle::VoidsFreeTickets));
     let manual = ManualRefund { payment, amount: None, reason: "in cash".into(), in_cash: false };
     refused(stage.execute(Command::RefundManually(manual))).unwrap();
     assert_eq!(stage.reservation(id).status, ReservationStatus::Paid);

@@ -5,6 +5,7 @@ mod vouchers;
 use proptest::prelude::{ProptestConfig, any, proptest};
 
 use super::*;
+use crate::Obstacle;
 use crate::exchange::{ExchangeCommand, TransferClaim, appraise, payment_id};
 
 /// Two shows of one cinema, and one customer.
@@ -145,7 +146,7 @@ fn an_exchange_rolls_back_if_the_old_ticket_was_used_meanwhile() {
     let new = cinema.exchange(old, 1, &["B1"]).unwrap();
     let ticket = cinema.stages[0].ticket(old);
     cinema.stages[0].execute(Command::CheckIn(CheckIn { ticket, nonce: "1".into(), at: None, force: false }));
-    assert_eq!(cinema.exchange(old, 1, &["A3"]), Err(Refusal::WrongState("a ticket of it was used")));
+    assert_eq!(cinema.exchange(old, 1, &["A3"]), Err(Refusal::WrongState(Obstacle::TicketUsed)));
     cinema.pay(new);
     cinema.reconcile(1, true);
     // The decision stands although its reason is gone.
@@ -225,20 +226,20 @@ fn limits_disputes_and_other_cinemas_prevent_an_exchange() {
     let mut cinema = Cinema::new();
     cinema.stages[0] = Stage::of(facts_with(|rules| rules.max_seats_per_customer = Some(1)));
     let mut held = cinema.buy(&["B1"]);
-    let foreign = "the show belongs to another cinema or has another currency";
+    let foreign = Obstacle::OtherCinema;
     assert_eq!(cinema.exchange(held, 1, &["B1"]), Err(Refusal::WrongState(foreign)));
     assert_eq!(cinema.exchange(held, 0, &["B2", "B3"]), Err(Refusal::SeatLimit { limit: 1 }));
     for seat in ["B2", "B3", "B4"] {
         held = cinema.exchange(held, 0, &[seat]).unwrap();
         cinema.finish();
     }
-    let too_often = "the seats were changed too often; ask the cinema";
+    let too_often = Obstacle::ChangedTooOften;
     assert_eq!(cinema.exchange(held, 0, &["B1"]), Err(Refusal::WrongState(too_often)));
 
     let (disputed, payment) = cinema.stages[1].buy(cinema.customer, &["A3"]);
     cinema.stages[1]
         .settle(payment, Outcome::Disputed(Dispute { status: DisputeStatus::Open, charged_back: 0 }));
-    assert_eq!(cinema.exchange(disputed, 1, &["A4"]), Err(Refusal::WrongState("the payment is disputed")));
+    assert_eq!(cinema.exchange(disputed, 1, &["A4"]), Err(Refusal::WrongState(Obstacle::Disputed)));
 }
 
 proptest! {

@@ -2,6 +2,7 @@
 
 use super::samples::folded;
 use super::*;
+use crate::Obstacle;
 
 pub(super) const FORMAT_1_COUNTER: &str = include_str!("format_1_counter.jsonl");
 
@@ -19,7 +20,7 @@ fn by_staff(stage: &mut Stage, seats: &[&str]) -> Result<ReservationId, Refusal>
 }
 
 fn keep(stage: &mut Stage, reservation: ReservationId, by_staff: bool) -> Result<(), Refusal> {
-    refused(stage.execute(Command::KeepForCounter { reservation, by_staff }))
+    refused(stage.execute(Command::KeepForCounter { reservation, by_staff, is_only_way: false }))
 }
 
 fn by_telephone(stage: &mut Stage, seats: &[&str]) -> ReservationId {
@@ -60,7 +61,7 @@ fn a_delay_moves_the_ends_of_sale_and_not_the_start() {
     go_to(&mut stage, 123);
     assert_eq!(
         refused(stage.execute(Command::Delay { minutes: 30 })),
-        Err(Refusal::WrongState("the show is over"))
+        Err(Refusal::WrongState(Obstacle::ShowOver))
     );
 }
 

@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use serde_json::{Value, json};
 
 use super::*;
+use crate::Obstacle;
 use crate::exchange::{ExchangeCommand, appraise, new_total, payment_id};
 
 /// Kind, quantity, gross and tax.
@@ -150,8 +151,8 @@ fn staff_cancel_an_item_at_its_own_rate_and_it_cannot_be_handed_out() {
     let (id, _) = buy(&mut stage, &["B1", "B2"], &[("beer", 3)]);
     for (food, refusal) in [
         (&[("wine", 1)][..], Refusal::UnknownItem("wine".into())),
-        (&[("beer", 4)], Refusal::WrongState("the order does not have that many of an item")),
-        (&[("beer", 2), ("beer", 2)], Refusal::WrongState("the order does not have that many of an item")),
+        (&[("beer", 4)], Refusal::WrongState(Obstacle::TooFewItems)),
+        (&[("beer", 2), ("beer", 2)], Refusal::WrongState(Obstacle::TooFewItems)),
     ] {
         assert_eq!(cancel_items(&mut stage, id, food), Err(refusal));
     }
@@ -162,7 +163,7 @@ fn staff_cancel_an_item_at_its_own_rate_and_it_cannot_be_handed_out() {
     assert_eq!(stage.show.receipts_of(stage.reservation(id))[2].kind, ReceiptKind::Cancellation);
     assert_eq!((kept(&stage, id), stage.reservation(id).total_minor()), (2_000, 2_000));
     let handout = refused(stage.execute(Command::HandOutItems { reservation: id }));
-    assert_eq!(handout, Err(Refusal::WrongState("the reservation has no food or drink")));
+    assert_eq!(handout, Err(Refusal::WrongState(Obstacle::NoItems)));
     stage.cancel(id, None, false).unwrap();
     assert_eq!(remains(&stage), BTreeMap::new());
 }
@@ -172,10 +173,7 @@ fn only_a_colleague_cancels_items_and_only_paid_ones_that_were_not_handed_out() 
     let mut stage = bar();
     let held = stage.reserve(UserId::new(), &["B4"]).unwrap();
     stage.order_items(held, &[("beer", 1)]).unwrap();
-    assert_eq!(
-        cancel_items(&mut stage, held, &[("beer", 1)]),
-        Err(Refusal::WrongState("the reservation is not paid"))
-    );
+    assert_eq!(cancel_items(&mut stage, held, &[("beer", 1)]), Err(Refusal::WrongState(Obstacle::NotPaid)));
     let (reservation, payment) = buy(&mut stage, &["B1"], &[("beer", 2)]);
     let command = Command::CancelItems(CancelItems {
         reservation,
@@ -275,7 +273,7 @@ fn a_refund_of_owed_money_belongs_to_no_line_again() {
     let failed = stage.refund(payment, None, named(&["B1"], &[])).unwrap();
     stage.execute(Command::SettleRefund { refund: failed, failed: Some("no".into()) });
     let early = stage.refund(payment, None, named(&["B2"], &[]));
-    assert_eq!(early, Err(Refusal::WrongState("money is owed for this payment; return that first")));
+    assert_eq!(early, Err(Refusal::WrongState(Obstacle::MoneyOwed)));
     goodwill(&mut stage, payment, 1_100);
     let left: Vec<i64> = stage.show.lines_of(stage.reservation(id)).iter().map(|line| line.left).collect();
     assert_eq!(left, [0, 900]);

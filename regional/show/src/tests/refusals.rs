@@ -213,7 +213,7 @@ fn story() -> Vec<Refusal> {
     let mut busy = Stage::new();
     let reservation = busy.reserve(UserId::new(), &["A3", "A4", "B1", "B2", "B3"]).unwrap();
     for by_staff in [false, true] {
-        no(refused(busy.execute(Command::KeepForCounter { reservation, by_staff })));
+        no(refused(busy.execute(Command::KeepForCounter { reservation, by_staff, is_only_way: false })));
     }
 
     let too_new = Decision::Do(vec![Event::ItemsHandedOut { reservation: held }]);

@@ -1,6 +1,7 @@
 //! The rights to cancel beyond the refund tiers: after a change of time, in a canceled show, and for free tickets.
 
 use super::*;
+use crate::Obstacle;
 
 const CLOSED: Result<(), Refusal> = Err(Refusal::RefundWindowClosed);
 
@@ -66,7 +67,7 @@ fn the_right_covers_holds_and_a_change_back_but_no_used_ticket() {
     stage.pass(24 * 3_600 - 60);
     let ticket = stage.ticket(used);
     stage.execute(Command::CheckIn(CheckIn { ticket, nonce: "1".into(), at: None, force: false }));
-    assert_eq!(stage.cancel(used, None, false), Err(Refusal::WrongState("a ticket of it was used")));
+    assert_eq!(stage.cancel(used, None, false), Err(Refusal::WrongState(Obstacle::TicketUsed)));
     stage.cancel(held, None, false).unwrap();
     assert_eq!(kept(&stage, held), 0);
 }

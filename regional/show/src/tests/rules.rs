@@ -1,6 +1,7 @@
 //! Tests each rule of selling by an example.
 
 use super::*;
+use crate::Obstacle;
 
 #[test]
 fn reservation_ids_are_unique() {
@@ -422,7 +423,7 @@ fn a_ticket_admits_once() {
     assert_eq!(scan(tickets[1], "1", false), Decision::Refuse(Refusal::NonceReused));
     assert!(matches!(scan(tickets[0], "3", true), Decision::Do(_)));
     let refusal = stage.cancel(id, None, false).unwrap_err();
-    assert_eq!(refusal, Refusal::WrongState("a ticket of it was used"));
+    assert_eq!(refusal, Refusal::WrongState(Obstacle::TicketUsed));
 }
 
 #[test]
@@ -567,6 +568,18 @@ fn the_best_seats_are_side_by_side_near_the_middle() {
     let mut stage = Stage::of(hall(10, 11));
     assert_eq!(best(&mut stage, 1, None).unwrap(), ["G6"]);
     assert_eq!(best(&mut stage, 3, None).unwrap(), ["F5", "F6", "F7"]);
+}
+
+#[test]
+fn a_party_gets_the_best_seats_that_have_a_price_for_everybody() {
+    let mut stage = Stage::of(facts());
+    let family =
+        |kind| Wanted::new(SeatSelection::Party { categories: vec!["adult".into(), "child".into()], kind });
+    // Premium seats have no price for children.
+    assert_eq!(stage.reserve_with(family(Some(SeatType::Premium))), Err(Refusal::NotEnoughSeats { free: 0 }));
+    let id = stage.reserve_with(family(None)).unwrap();
+    let lines = Vec::from_iter(stage.reservation(id).seats.iter().map(|line| (line.seat, line.amount)));
+    assert_eq!(lines, [(2, 1000), (3, 700)]);
 }
 
 #[test]
@@ -748,7 +761,7 @@ fn staff_are_ordinary_customers_in_their_own_orders() {
     stage.execute(Command::CheckIn(CheckIn { ticket, nonce: "1".into(), at: None, force: false }));
     let refund = stage.refund_id();
     let cancel = Cancel { reservation: bought, seats: None, by_staff: true, refund };
-    let used = Refusal::WrongState("a ticket of it was used");
+    let used = Refusal::WrongState(Obstacle::TicketUsed);
     assert_eq!(submit_as(&mut stage, bob, Command::Cancel(cancel.clone())).unwrap_err(), used);
     let undo = UndoScan { ticket, nonce: "2".into(), reason: "not me".into() };
     assert_eq!(submit_as(&mut stage, bob, Command::UndoScan(undo)).unwrap_err(), Refusal::OwnOrder);

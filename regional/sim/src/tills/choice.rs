@@ -173,7 +173,9 @@ impl World {
             }
             15..18 if show.is_in_basket(order) => Command::CancelShow { reason },
             18..25 => Command::Delay { minutes: *self.chance.one(&[0, 5, 20])? },
-            25..50 if wants_unpaid => Command::KeepForCounter { reservation, by_staff: true },
+            25..50 if wants_unpaid => {
+                Command::KeepForCounter { reservation, by_staff: true, is_only_way: false }
+            }
             25..45 => Command::RefundManually(ManualRefund {
                 payment: payment?,
                 amount: None,

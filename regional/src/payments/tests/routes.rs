@@ -16,6 +16,7 @@ async fn a_repeated_payment_charges_once() {
     assert_eq!((again.status.as_u16(), again.is_replayed(), &again.body), (201, true, &paid.body));
     let second = customer.pay("3", held.id(), "tok_ok").await;
     assert_eq!((second.status.as_u16(), second.code()), (409, "wrong-state"), "it is paid already");
+    assert_eq!(second.body["reason"], "paid");
     assert_eq!(office.provider.totals(), (2000, 0));
     let reservation = customer.get(&format!("/v1/reservations/{}", held.id())).await.body;
     assert_eq!((&reservation["status"], &reservation["tickets"][1]["seat"]), (&json!("paid"), &json!("A2")));

@@ -85,6 +85,27 @@ async fn invalid_payments_are_rejected_with_their_cause() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn a_customer_returns_to_the_host_of_the_cinemas_company() {
+    let Some(shop) = Shop::open().await else { return };
+    let app = &shop.office.region.app;
+    let mut db = app.db().await.unwrap();
+    let transaction = db.transaction().await.unwrap();
+    for (company, host) in
+        [(common::CompanyId::FIRST, "lux.example"), (common::CompanyId::new(), "rex.example")]
+    {
+        let brand = json!({"company_id": company, "host": host, "texts": []}).to_string();
+        let update = common::proto::feed::Shop { brand, ..Default::default() };
+        crate::brands::put(&transaction, &update, 1).await.unwrap();
+    }
+    transaction.commit().await.unwrap();
+    drop(db);
+    let order = shop.order("A1").await;
+    let body = |url: &str| json!({ "method": "online", "token": HOSTED_PAGE, "return_url": url });
+    assert_eq!(order.post("payments", body("https://rex.example/")).await.fields(), ["return_url"]);
+    assert!(order.post("payments", body("https://lux.example/")).await.status.is_success());
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn the_journal_decides_between_a_reference_and_a_cancellation() {
     let Some(shop) = Shop::open().await else { return };
     let (order, app, show) = (shop.order("A1").await, &shop.office.region.app, shop.office.show);
@@ -283,6 +304,7 @@ async fn a_cinema_without_an_account_starts_no_card_payment_and_takes_cash() {
 
     let card = order.pay(VISA).await;
     assert_eq!((card.status.as_u16(), card.code()), (503, "payment-unavailable"));
+    assert_eq!(card.body["reason"], "payments");
     assert_eq!(order.customer.get(&path).await.body["items"], json!([]));
     let employee = office.sign_in("employee");
     let own_price = employee.send("POST", &path, "2", json!({ "method": "cash", "amount": 1 })).await;

@@ -292,7 +292,7 @@ pub async fn send(
     (request.staff_id, request.staff_address) = (staff, origin.address_text());
     let films = request.films.len();
     if !mail::send(&app, request).await? {
-        return Err(Problem::conflict("wrong-state", "this platform sends no mails"));
+        return Err(Problem::wrong_state("no-mail", "this platform sends no mails"));
     }
     Ok(Json(SentReturn { films }))
 }

@@ -4,8 +4,9 @@ use serde_json::json;
 use show::{ChangeShow, Command, CommandRequest, PayAtCounter, Terms};
 use tokio_util::sync::CancellationToken;
 
+use crate::providers::stripe::Stripe;
 use crate::testing::box_office::{BoxOffice, Caller};
-use crate::testing::{Answer, FakeGlobal, wait_until};
+use crate::testing::{Answer, FakeGlobal, TestRegion, wait_until};
 
 async fn keep(caller: &Caller<'_>, held: &Answer) -> Answer {
     caller.send("POST", &format!("/v1/reservations/{}/pay-at-counter", held.id()), "1", json!({})).await
@@ -63,4 +64,23 @@ async fn customers_need_the_offer_and_a_confirmed_address_and_staff_find_them() 
     staff.send("POST", &format!("{order}/payments"), "2", json!({"method": "cash"})).await;
     assert_eq!(ann.get(&order).await.body["status"], "paid");
     stop.cancel();
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_cinema_without_online_payment_offers_the_counter_without_terms() {
+    let other = json!({ "secret_key": "sk_test_north", "cinemas": [show::testing::facts().cinema] });
+    let config = json!({ "api_url": "http://127.0.0.1:1", "accounts": { "north": other } });
+    let stripe = Stripe::new(&serde_json::from_value(config).unwrap()).unwrap();
+    let global = FakeGlobal::start().await;
+    let region = TestRegion::start_with(Some(&global), Box::new(stripe)).await;
+    let show = engine::testing::show_with(&region.app.engine, |_| {}).await;
+    let office = BoxOffice { region, provider: Default::default(), show };
+    let ann = office.sign_in("customer");
+    global.add_customer(ann.account, "Ann Example", "ann@example.org");
+    let held = ann.reserve("1", &["A1"]).await;
+    let options = ann.get(&format!("/v1/reservations/{}/payment-options", held.id())).await;
+    assert_eq!(options.body["counter_only"], true);
+    assert_eq!(keep(&ann, &held).await.code(), "email-not-confirmed");
+    global.confirm_addresses();
+    assert_eq!(keep(&ann, &held).await.body["pay_at_counter"], true);
 }

@@ -29,13 +29,14 @@ impl Tally {
                 let name = |event: &Event| match event {
                     Event::Book(event) => kind(event),
                     Event::Voucher(event) => kind(event),
+                    Event::Waiting(event) => kind(event),
                     Event::RefundStarted { keeps_seats: true, .. } => "RefundStarted that keeps seats".into(),
                     Event::RefundedManually { cash: Some(_), .. } => "RefundedManually in cash".into(),
                     event => kind(event),
                 };
                 (0, events.iter().map(name).collect())
             }
-            Decision::Refuse(Refusal::WrongState(why)) => (1, vec![(*why).to_owned()]),
+            Decision::Refuse(Refusal::WrongState(why)) => (1, vec![why.detail().to_owned()]),
             Decision::Refuse(refusal) => (1, vec![kind(refusal)]),
             Decision::Already | Decision::Repeat { .. } => (2, Vec::new()),
         };
@@ -72,6 +73,9 @@ impl<'a> Run<'a> {
         let mut judged = self.slow.judge(&request, &decision, &reasons, now);
         // Nothing else changes either state.
         if let Decision::Do(_) = decision {
+            let offers = &self.stage.journal.last().unwrap()[1..];
+            self.tally.reached.extend(offers.first().map(|_| "an offer".into()));
+            judged = judged.and_then(|()| self.slow.offers(offers, now));
             judged = judged.and_then(|()| self.compare()).map_err(|why| format!("{decision:?}: {why}"));
         }
         judged.map_err(|why| format!("{:?} by {:?}: {why}", request.command, request.by))?;

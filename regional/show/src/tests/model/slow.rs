@@ -11,11 +11,13 @@ mod refunds;
 mod taxes;
 mod terms;
 mod vouchers;
+mod waiting;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::*;
 use super::accounts::{Rows, Takings};
+use crate::Obstacle;
 use crate::versions::MONEY;
 use cash::Given;
 use lines::Lines;
@@ -127,6 +129,7 @@ pub struct Slow {
     started: Vec<RefundId>,
     pub strays: BTreeSet<PaymentId>,
     pub uses: Vec<Use>,
+    pub list: waiting::List,
     /// For each seat, the unpaid holds since it was last sold.
     turns: BTreeMap<String, Vec<Turn>>,
     nonces: BTreeMap<String, (TicketId, ScanPurpose)>,
@@ -168,6 +171,7 @@ impl Slow {
             started: Vec::new(),
             strays: BTreeSet::new(),
             uses: Vec::new(),
+            list: waiting::List::default(),
             turns: BTreeMap::new(),
             nonces: BTreeMap::new(),
             keys: BTreeMap::new(),
@@ -358,7 +362,7 @@ impl Slow {
                 }
                 let total = booking.map_or(0, |_| self.amount_of(start));
                 if booking.is_some() && total == 0 && self.missing(start.reservation) > 0 {
-                    reasons.refusals.push(Refusal::WrongState("the means of payment has no balance"));
+                    reasons.refusals.push(Refusal::WrongState(Obstacle::NoBalance));
                 }
                 if !is_cash && total > 0 && start.token.is_none() {
                     reasons.refusals.push(Refusal::NoToken);
@@ -423,11 +427,11 @@ impl Slow {
                     self.against_scanning(scan.ticket, &scan.nonce, ScanPurpose::Exit, &mut reasons)
                 {
                     if !self.facts.rules.re_entry {
-                        let why = "the show does not allow visitors to enter again";
+                        let why = Obstacle::NoReEntry;
                         reasons.refusals.push(Refusal::WrongState(why));
                     }
                     if !ticket.is_inside() {
-                        reasons.refusals.push(Refusal::WrongState("the visitor is not inside"));
+                        reasons.refusals.push(Refusal::WrongState(Obstacle::NotInside));
                     }
                 }
             }
@@ -441,7 +445,7 @@ impl Slow {
                         reasons.refusals.push(Refusal::OwnOrder);
                     }
                     if ticket.doors.is_empty() {
-                        reasons.refusals.push(Refusal::WrongState("the ticket was not scanned"));
+                        reasons.refusals.push(Refusal::WrongState(Obstacle::NotScanned));
                     }
                 }
             }
@@ -456,6 +460,7 @@ impl Slow {
             Command::ScanGroup(_) => unreachable!("no story has groups"),
             Command::Basket(_) => unreachable!("no story has baskets"),
             Command::ImportCards(_) | Command::ImportTickets { .. } => unreachable!("no story has imports"),
+            Command::Waiting(command) => self.against_waiting(command, now, &mut reasons),
             Command::Voucher(command) => self.against_voucher(*command, now, &mut reasons),
             Command::KeepForCounter { reservation, .. } => {
                 self.against_keeping(*reservation, is_staff(request, self), now, &mut reasons)
@@ -464,7 +469,7 @@ impl Slow {
             Command::ExpireDue => reasons.already = self.overdue(now).is_empty(),
             Command::Block { seats, .. } => {
                 if self.canceled {
-                    reasons.refusals.push(Refusal::WrongState("the show is canceled"));
+                    reasons.refusals.push(Refusal::WrongState(Obstacle::ShowCanceled));
                 }
                 self.against_naming(seats, &mut reasons);
                 let of = |statuses: &[SeatStatus]| {
@@ -488,10 +493,10 @@ impl Slow {
             }
             Command::ChangeShow(change) => {
                 if self.canceled {
-                    reasons.refusals.push(Refusal::WrongState("the show is canceled"));
+                    reasons.refusals.push(Refusal::WrongState(Obstacle::ShowCanceled));
                 }
                 if now >= self.begins_at() {
-                    reasons.refusals.push(Refusal::WrongState("the show has begun"));
+                    reasons.refusals.push(Refusal::WrongState(Obstacle::ShowBegun));
                 }
                 let terms = self.terms_after(change);
                 terms.iter().for_each(|terms| self.against_terms(terms, &mut reasons));
@@ -534,7 +539,7 @@ impl Slow {
             Command::CancelShow { .. } => reasons.already = self.canceled,
             Command::CancelRest { .. } => {
                 if !self.canceled {
-                    reasons.refusals.push(Refusal::WrongState("the show is not canceled"));
+                    reasons.refusals.push(Refusal::WrongState(Obstacle::ShowNotCanceled));
                 }
                 reasons.already = self.left().is_empty();
             }
@@ -680,7 +685,8 @@ impl Slow {
             let same = customer.is_some() && b.customer == customer;
             let settled = self.payments_of(*id).into_iter().filter_map(|(_, p)| p.settled_at).max();
             let until = settled.map_or(b.expires_at, |at| at.max(b.expires_at));
-            if same && !b.is_kept && b.tickets.is_empty() && now < until + self.hold() {
+            let is_hold = !b.is_kept && !self.list.offers.contains_key(id);
+            if same && is_hold && b.tickets.is_empty() && now < until + self.hold() {
                 since = Some(since.map_or(b.since, |at: Timestamp| at.min(b.since)));
             }
         }
@@ -703,6 +709,7 @@ impl Slow {
                 }
                 wanted.len()
             }
+            SeatSelection::Party { .. } => unreachable!("no story has a party"),
             SeatSelection::Best { count, kind, .. } => {
                 let open = self.open(*kind);
                 if *count == 0 {
@@ -758,9 +765,9 @@ impl Slow {
         let over = match booking.status {
             ReservationStatus::Reserved => None,
             ReservationStatus::Expired => Some(Refusal::ReservationExpired),
-            ReservationStatus::Paid => Some(Refusal::WrongState("the reservation is paid")),
-            ReservationStatus::Canceled => Some(Refusal::WrongState("the reservation is canceled")),
-            ReservationStatus::Refunded => Some(Refusal::WrongState("the reservation is refunded")),
+            ReservationStatus::Paid => Some(Refusal::WrongState(Obstacle::Paid)),
+            ReservationStatus::Canceled => Some(Refusal::WrongState(Obstacle::Canceled)),
+            ReservationStatus::Refunded => Some(Refusal::WrongState(Obstacle::Refunded)),
         };
         if let Some(over) = over {
             reasons.refusals.push(over);
@@ -791,6 +798,9 @@ impl Slow {
         self.against_company(&names, reasons);
         self.against_gaps(&names, own, reasons);
         self.against_turns(&names, booking.origin, now, reasons);
+        if let Some(&offered) = self.list.offers.get(&change.reservation).filter(|n| lines.len() > **n) {
+            reasons.refusals.push(Refusal::SeatLimit { limit: offered as u32 });
+        }
         if lines.len() > booking.seats.len() {
             let more = lines.len() - booking.seats.len();
             if booking.is_kept {
@@ -807,20 +817,20 @@ impl Slow {
         };
         match booking.status {
             ReservationStatus::Reserved if !has_new_contact => {
-                let why = "the reservation is not paid; there is no confirmation yet";
+                let why = Obstacle::NoConfirmationYet;
                 reasons.refusals.push(Refusal::WrongState(why));
             }
             ReservationStatus::Reserved | ReservationStatus::Paid => {}
             ended => reasons.refusals.push(over(ended)),
         }
         if booking.customer.is_none() && booking.contact.is_none() && !has_new_contact {
-            reasons.refusals.push(Refusal::WrongState("the reservation has no address"));
+            reasons.refusals.push(Refusal::WrongState(Obstacle::NoAddress));
         }
     }
 
     fn against_moving(&self, moving: &MoveSeats, now: Timestamp, reasons: &mut Reasons) {
         if self.canceled {
-            reasons.refusals.push(Refusal::WrongState("the show is canceled"));
+            reasons.refusals.push(Refusal::WrongState(Obstacle::ShowCanceled));
         }
         let Some(booking) = self.bookings.get(&moving.reservation) else {
             return reasons.refusals.push(Refusal::UnknownReservation);
@@ -828,7 +838,7 @@ impl Slow {
         match booking.status {
             ReservationStatus::Paid => {}
             ReservationStatus::Reserved => {
-                let why = "the reservation is not paid; change its seats instead";
+                let why = Obstacle::NoTicketsToMove;
                 return reasons.refusals.push(Refusal::WrongState(why));
             }
             ended => return reasons.refusals.push(over(ended)),
@@ -871,26 +881,26 @@ impl Slow {
     fn against_moving_as_customer(&self, moving: &MoveSeats, now: Timestamp, reasons: &mut Reasons) {
         self.against_the_time(SalesChannel::Online, now, reasons);
         let booking = &self.bookings[&moving.reservation];
-        let mut refuse = |why: &'static str| reasons.refusals.push(Refusal::WrongState(why));
+        let mut refuse = |why| reasons.refusals.push(Refusal::WrongState(why));
         if now + SignedDuration::from_mins(60) > self.starts_at {
-            refuse("the show begins soon; only staff can change seats now");
+            refuse(Obstacle::ShowBeginsSoon);
         }
         if booking.tickets.iter().any(|ticket| !ticket.doors.is_empty()) {
-            refuse("a ticket of it was used");
+            refuse(Obstacle::TicketUsed);
         }
         for (_, paying) in self.payments_of(moving.reservation) {
             if paying.dispute.is_some_and(|dispute| dispute.status != DisputeStatus::Won) {
-                refuse("the payment is disputed");
+                refuse(Obstacle::Disputed);
             }
         }
         if booking.times_moved > 2 {
-            refuse("the seats were changed too often; ask the cinema");
+            refuse(Obstacle::ChangedTooOften);
         }
         for (from, to) in moving.moves.iter().filter(|(_, to)| self.seats.contains_key(to)) {
             let Some(line) = booking.seats.iter().find(|line| line.0 == *from) else { continue };
             let prices = self.price(from, &line.1).zip(self.price(to, &line.1));
             if prices.is_none_or(|(old, new)| old != new) {
-                refuse("a new seat has another price; exchange the ticket instead");
+                refuse(Obstacle::OtherPrice);
             }
         }
     }
@@ -1067,6 +1077,7 @@ impl Slow {
                     SeatSelection::Seats(wanted) => {
                         self.against_seats(wanted, None, &mut Reasons::default()).ok_or("no lines")?
                     }
+                    SeatSelection::Party { .. } => unreachable!("no story has a party"),
                     SeatSelection::Best { count, kind, .. } => {
                         let open = self.open(*kind);
                         let open = self.permitted(&open, reserve.origin, is_staff(request, self), now);
@@ -1182,6 +1193,7 @@ impl Slow {
             Command::ScanGroup(_) => unreachable!("no story has groups"),
             Command::Basket(_) => unreachable!("no story has baskets"),
             Command::ImportCards(_) | Command::ImportTickets { .. } => unreachable!("no story has imports"),
+            Command::Waiting(command) => self.waits(command),
             Command::Voucher(command) => self.uses_voucher(*command, now),
             Command::KeepForCounter { reservation, .. } => self.keeps(*reservation),
             Command::Delay { minutes } => self.begins(self.starts_at, *minutes, now),
@@ -1425,7 +1437,7 @@ fn is_staff(request: &CommandRequest, model: &Slow) -> bool {
     match &request.command {
         Command::Reserve(reserve) => reserve.by_staff && !is_own(request, reserve.customer),
         Command::ChangeSeats(change) => change.by_staff && !is_own(request, customer(&change.reservation)),
-        Command::KeepForCounter { reservation, by_staff } => {
+        Command::KeepForCounter { reservation, by_staff, .. } => {
             *by_staff && !is_own(request, customer(reservation))
         }
         Command::Cancel(cancel) => cancel.by_staff && !is_own(request, customer(&cancel.reservation)),
@@ -1437,8 +1449,8 @@ fn is_staff(request: &CommandRequest, model: &Slow) -> bool {
 fn over(status: ReservationStatus) -> Refusal {
     match status {
         ReservationStatus::Expired => Refusal::ReservationExpired,
-        ReservationStatus::Refunded => Refusal::WrongState("the reservation is refunded"),
-        _ => Refusal::WrongState("the reservation is canceled"),
+        ReservationStatus::Refunded => Refusal::WrongState(Obstacle::Refunded),
+        _ => Refusal::WrongState(Obstacle::Canceled),
     }
 }
 

@@ -3,6 +3,7 @@
 
 mod money;
 mod tariffs;
+mod waiting;
 
 use proptest::prelude::*;
 
@@ -11,6 +12,7 @@ use crate::versions::{MONEY, ORDERS};
 pub use money::seats_of;
 use money::{MoneyStep, amount_of, items, money_step, purchase};
 use tariffs::{CURRENCIES, Tariff, Taxes, tariffs, taxes};
+pub use waiting::stories_of_waiting;
 
 /// As `which`: the newest object.
 pub const LATEST: u16 = u16::MAX - 1;
@@ -67,6 +69,7 @@ const NAMES: [&str; 23] = [
 
 #[derive(Clone, Debug)]
 pub enum Step {
+    Wait(crate::waiting::WaitingCommand),
     Reserve {
         buyer: u8,
         seats: Vec<u8>,
@@ -625,9 +628,11 @@ impl Step {
                 stage.now += SignedDuration::from_secs((*secs).into());
                 Command::ExpireDue
             }
-            Self::Keep { staff } => {
-                Command::KeepForCounter { reservation: reservation(LATEST, stage), by_staff: *staff }
-            }
+            Self::Keep { staff } => Command::KeepForCounter {
+                reservation: reservation(LATEST, stage),
+                by_staff: *staff,
+                is_only_way: false,
+            },
             Self::CounterTerms(counter) => {
                 let terms = Terms {
                     pay_at_counter: Some(*counter),
@@ -635,6 +640,7 @@ impl Step {
                 };
                 Command::ChangeShow(ChangeShow { terms: Some(terms.stored()), ..ChangeShow::default() })
             }
+            Self::Wait(command) => Command::Waiting(command.clone()),
             Self::Delay { minutes } => Command::Delay { minutes: *minutes },
             Self::Approach { minutes } => {
                 stage.now = now.max(stage.show.starts_at - SignedDuration::from_mins((*minutes).into()));

@@ -37,14 +37,14 @@ impl Slow {
             ReservationStatus::Canceled => return reasons.already = true,
             ReservationStatus::Expired => return reasons.refusals.push(Refusal::ReservationExpired),
             ReservationStatus::Refunded => {
-                return reasons.refusals.push(Refusal::WrongState("the reservation is refunded"));
+                return reasons.refusals.push(Refusal::WrongState(Obstacle::Refunded));
             }
         }
         reasons.refusals.extend(self.open_payment(cancel.reservation).map(Refusal::PaymentUnderWay));
         for (_, paying) in self.payments_of(cancel.reservation) {
             let is_open = paying.dispute.is_some_and(|dispute| dispute.status == DisputeStatus::Open);
             if is_open && !by_staff && paying.money == Money::Taken {
-                reasons.refusals.push(Refusal::WrongState("the payment is disputed"));
+                reasons.refusals.push(Refusal::WrongState(Obstacle::Disputed));
             }
         }
         let had: Vec<&String> = booking.seats.iter().map(|line| &line.0).collect();
@@ -65,7 +65,7 @@ impl Slow {
         let goes = |name: &String| cancel.seats.as_ref().is_none_or(|names| names.contains(name));
         let used = |t: &Pass| goes(&t.seat) && t.status == TicketStatus::Admitted;
         if !by_staff && booking.tickets.iter().any(used) {
-            reasons.refusals.push(Refusal::WrongState("a ticket of it was used"));
+            reasons.refusals.push(Refusal::WrongState(Obstacle::TicketUsed));
         }
         let lines = self.canceled_lines(cancel);
         if !by_staff && !booking.tickets.is_empty() && self.deal(cancel.reservation, &lines, now).is_none() {

@@ -117,11 +117,11 @@ impl Slow {
     ) {
         let Some(paying) = self.against_handing_over(refund.payment, request, reasons) else { return };
         if paying.dispute.is_some_and(|dispute| dispute.status == DisputeStatus::Open) {
-            reasons.refusals.push(Refusal::WrongState("the payment is disputed"));
+            reasons.refusals.push(Refusal::WrongState(Obstacle::Disputed));
         }
         let owed = paying.owed - paying.charged_back();
         if owed <= 0 {
-            reasons.refusals.push(Refusal::WrongState("no money is owed for this payment"));
+            reasons.refusals.push(Refusal::WrongState(Obstacle::NothingOwed));
         } else if !(1..=owed).contains(&self.meant(refund.payment, refund.amount, owed)) {
             reasons
                 .refusals
@@ -155,10 +155,8 @@ impl Slow {
         let Some(paying) = self.against_handing_over(reversal.payment, request, reasons) else { return };
         self.against_the_version(reasons);
         let why = match paying.given.last() {
-            None => "nothing of this payment was handed out",
-            Some(Given { coins: None, .. }) if !reversal.by_manager => {
-                "only a manager can reverse a refund that was not paid from a drawer"
-            }
+            None => Obstacle::NothingHandedOut,
+            Some(Given { coins: None, .. }) if !reversal.by_manager => Obstacle::NeedsManager,
             Some(_) => return,
         };
         reasons.refusals.push(Refusal::WrongState(why));

@@ -14,20 +14,20 @@ impl Slow {
     pub(super) fn against_delaying(&self, delay: u16, now: Timestamp, reasons: &mut Reasons) {
         let mut refuse = |why| reasons.refusals.push(Refusal::WrongState(why));
         if self.canceled {
-            refuse("the show is canceled");
+            refuse(Obstacle::ShowCanceled);
         }
         reasons.already = delay == self.delay;
         if reasons.already {
             return;
         }
         if now + minutes(360) < self.starts_at {
-            refuse("the show is more than six hours away; change its start instead");
+            refuse(Obstacle::ShowFarAway);
         }
         let details = &self.facts.details;
         let length =
             minutes(self.facts.runtime_min) + minutes(details.advertising_min + details.interval_min);
         if now >= self.begins_at() + length {
-            refuse("the show is over");
+            refuse(Obstacle::ShowOver);
         }
         self.against_the_version(reasons);
     }
@@ -36,6 +36,7 @@ impl Slow {
         let (before, soon) = (self.begins_at(), now + self.hold());
         (self.starts_at, self.delay) = (starts_at, delay);
         let after = self.begins_at();
+        self.shortens_offers(now);
         for b in self.bookings.values_mut().filter(|b| b.is_kept && b.status == ReservationStatus::Reserved) {
             let moved = after - before.duration_since(b.expires_at);
             if after >= before || moved >= soon {

@@ -225,9 +225,9 @@ impl Slow {
         };
         for (applies, refusal) in [
             (is_own(request, booking.customer), Refusal::OwnOrder),
-            (booking.status != ReservationStatus::Paid, Refusal::WrongState("the reservation is not paid")),
-            (booking.extras.items.is_empty(), Refusal::WrongState("the reservation has no food or drink")),
-            (booking.extras.is_handed_out, Refusal::WrongState("food and drink were handed out already")),
+            (booking.status != ReservationStatus::Paid, Refusal::WrongState(Obstacle::NotPaid)),
+            (booking.extras.items.is_empty(), Refusal::WrongState(Obstacle::NoItems)),
+            (booking.extras.is_handed_out, Refusal::WrongState(Obstacle::HandedOut)),
         ] {
             reasons.refusals.extend(applies.then_some(refusal));
         }

@@ -54,10 +54,10 @@ impl Slow {
         if !self.payments.is_empty() || self.bookings.values().any(is_sold) {
             let mut refuse = |why| reasons.refusals.push(Refusal::WrongState(why));
             if after.details.visibility == Visibility::Draft {
-                refuse("a show with sales cannot become a draft; make it private instead");
+                refuse(Obstacle::NoDraftAfterSales);
             }
             if after.movie != self.facts.movie {
-                refuse("the film of a show with sales cannot be replaced; cancel the show instead");
+                refuse(Obstacle::NoOtherFilmAfterSales);
             }
         }
         false

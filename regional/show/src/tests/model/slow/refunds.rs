@@ -22,12 +22,12 @@ impl Slow {
             reasons.refusals.push(Refusal::OwnOrder);
         }
         if paying.dispute.is_some_and(|dispute| dispute.status != DisputeStatus::Won) {
-            reasons.refusals.push(Refusal::WrongState("the payment is disputed"));
+            reasons.refusals.push(Refusal::WrongState(Obstacle::Disputed));
         }
         match self.status(refund.payment) {
             PaymentStatus::Pending => return reasons.refusals.push(Refusal::PaymentUnderWay(refund.payment)),
             PaymentStatus::Failed => {
-                return reasons.refusals.push(Refusal::WrongState("the payment failed; nothing was charged"));
+                return reasons.refusals.push(Refusal::WrongState(Obstacle::PaymentFailed));
             }
             PaymentStatus::Refunded => {
                 return reasons.refusals.push(Refusal::RefundTooLarge { remainder: 0 });
@@ -45,7 +45,7 @@ impl Slow {
         }
         let is_free = booking.status == ReservationStatus::Paid && booking.total() == 0;
         if is_free && self.completes(refund) && amount == paying.owed {
-            reasons.refusals.push(Refusal::WrongState("the refund would void free tickets; refund manually"));
+            reasons.refusals.push(Refusal::WrongState(Obstacle::VoidsFreeTickets));
         }
     }
 
@@ -54,13 +54,13 @@ impl Slow {
         let (paying, before) = (&self.payments[&refund.payment], reasons.refusals.len());
         let booking = &self.bookings[&paying.of];
         if paying.money != Money::Taken || booking.tickets.is_empty() {
-            reasons.refusals.push(Refusal::WrongState("the payment has bought no tickets"));
+            reasons.refusals.push(Refusal::WrongState(Obstacle::BoughtNothing));
             return false;
         }
         self.against_items_of(paying.of, &refund.lines.items, reasons);
         let has_lines = reasons.refusals.len() == before;
         if paying.owed > 0 {
-            reasons.refusals.push(Refusal::WrongState("money is owed for this payment; return that first"));
+            reasons.refusals.push(Refusal::WrongState(Obstacle::MoneyOwed));
         }
         self.against_the_version(reasons);
         has_lines
@@ -72,7 +72,7 @@ impl Slow {
             if self.bookings[&id].extras.terms.item(&item.code).is_none() {
                 reasons.refusals.push(Refusal::UnknownItem(item.code.clone()));
             } else if lines.item(&item.code).is_none_or(|at| lines.all[at].quantity < item.quantity.into()) {
-                reasons.refusals.push(Refusal::WrongState("the order does not have that many of an item"));
+                reasons.refusals.push(Refusal::WrongState(Obstacle::TooFewItems));
             }
         }
     }
@@ -160,12 +160,10 @@ impl Slow {
             reasons.refusals.push(Refusal::OwnOrder);
         }
         if booking.status != ReservationStatus::Paid {
-            return reasons.refusals.push(Refusal::WrongState("the reservation is not paid"));
+            return reasons.refusals.push(Refusal::WrongState(Obstacle::NotPaid));
         }
         if booking.extras.is_handed_out {
-            reasons
-                .refusals
-                .push(Refusal::WrongState("food and drink were handed out already; refund them instead"));
+            reasons.refusals.push(Refusal::WrongState(Obstacle::HandedOutNeedRefund));
         }
         self.against_items_of(cancel.reservation, &cancel.items, reasons);
         reasons.already = cancel.items.is_empty();

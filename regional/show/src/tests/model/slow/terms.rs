@@ -47,6 +47,7 @@ impl Slow {
         let (channel, had, wanted): (_, &[Line], Vec<Option<String>>) = match &request.command {
             Command::Reserve(reserve) => match &reserve.selection {
                 SeatSelection::Seats(seats) => (channel_of(reserve), &[], named(seats)),
+                SeatSelection::Party { .. } => unreachable!("no story has a party"),
                 SeatSelection::Best { count, category, .. } => {
                     (channel_of(reserve), &[], vec![category.clone(); *count])
                 }

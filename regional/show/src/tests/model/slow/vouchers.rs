@@ -46,7 +46,7 @@ impl Slow {
     ) {
         let Some(booking) = self.against_touching(id, now, reasons) else { return };
         if place(&mut booking.seats.clone(), discount).is_none() {
-            reasons.refusals.push(Refusal::WrongState("the voucher makes no further seat cheaper"));
+            reasons.refusals.push(Refusal::WrongState(Obstacle::VoucherWithoutEffect));
         }
     }
 
