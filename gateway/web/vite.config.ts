@@ -36,7 +36,9 @@ function copySeatMap(): Plugin {
     async resolveId(source, importer) {
       if (
         !importer
-        || !/(\/((change|exchange|seats|contact)-dialog|places|seat-list|still-held)\.tsx|\?copy)$/.test(importer)
+        || !/(\/((change|exchange|seats|contact)-dialog|places|seat-list|still-held|lost-seats)\.tsx|\?copy)$/.test(
+          importer,
+        )
       )
         return undefined;
       const found = await this.resolve(source, importer);
@@ -79,7 +81,7 @@ export default defineConfig({
         // A page loads one script that all pages share, its own, and those that related pages share.
         codeSplitting: {
           groups: [
-            { name: 'films', test: /src\/(ui\/(poster|business-day|runtime)|customer\/browse|text\/(\w+\/)?browse)/ },
+            { name: 'films', test: /src\/ui\/(poster|business-day|runtime|readable)/ },
             { name: 'facts', test: /src\/(ui|text(\/\w+)?)\/show-facts/, priority: 1 },
             { name: 'fields', test: /src\/ui\/(dialog|field|person-fields)/, priority: 1 },
             { name: 'lines', test: /src\/(order\/(lines|places)|text\/(\w+\/)?places)/ },
@@ -88,7 +90,7 @@ export default defineConfig({
             {
               // Without the modules that a show's page does not use, since that page has the smallest budget.
               name: 'shared',
-              test: /node_modules\/preact|src\/(api|ui(?!\/(poster|business-day|runtime|deadline|show-facts|signed-in|dialog|field|person-fields|hall-attributes|local-film)))\/|src\/text\/(\w+\/)?(ui|problems|language)/,
+              test: /node_modules\/preact|src\/(api(?!\/pages)|ui(?!\/(poster|business-day|runtime|deadline|show-facts|signed-in|dialog|field|person-fields|hall-attributes|local-film|readable)))\/|src\/text\/(\w+\/)?(ui|legal|problems|language)/,
               priority: 2,
             },
           ],

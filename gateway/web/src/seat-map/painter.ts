@@ -89,12 +89,13 @@ export class Painter {
   private paintSeat({ colours, stateOf, marked }: Scene, seat: Seat, pitch: number, x: number, y: number): void {
     const { context } = this;
     const state = stateOf(seat);
-    const withNumber = state === 'free' && pitch >= NUMBER_FROM_PX && seat.type === 'standard';
+    const withNumber =
+      state === 'free' && pitch >= NUMBER_FROM_PX && seat.type !== 'accessible' && seat.type !== 'companion';
     context.drawImage(this.look(seat, state, pitch, colours), x - pitch / 2, y - pitch / 2, pitch, pitch);
     if (withNumber) {
       context.fillStyle = colours['on-seat'];
       context.font = `600 ${Math.round(pitch * 0.34)}px system-ui, sans-serif`;
-      context.fillText(seat.number, x, y + pitch * 0.02);
+      context.fillText(seat.number, x, y + pitch * (seat.type === 'standard' ? 0.02 : 0.1));
     }
     if (seat === marked) {
       context.strokeStyle = colours.focus;

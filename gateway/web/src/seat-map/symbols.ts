@@ -56,18 +56,9 @@ function path(context: Context, width: number, ...points: [number, number][]): v
 }
 
 function typeMark(context: Context, type: SeatType): void {
-  if (type === 'premium' || type === 'vip') path(context, 0.07, [0.24, 0.24], [0.76, 0.24]);
-  if (type === 'vip') {
-    context.beginPath();
-    for (const [x, y] of [
-      [0.5, 0.36],
-      [0.68, 0.56],
-      [0.5, 0.76],
-      [0.32, 0.56],
-    ] as const)
-      context.lineTo(x, y);
-    context.fill();
-  }
+  // A bar or a crown, above the seat's number.
+  if (type === 'premium') path(context, 0.07, [0.24, 0.24], [0.76, 0.24]);
+  if (type === 'vip') path(context, 0.07, [0.24, 0.2], [0.37, 0.32], [0.5, 0.2], [0.63, 0.32], [0.76, 0.2]);
   if (type !== 'accessible' && type !== 'companion') return;
   context.beginPath();
   if (type === 'companion') {

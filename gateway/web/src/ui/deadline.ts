@@ -10,8 +10,12 @@ export function deadline(seconds: number, requestedAt: number): Deadline {
   return { secondsLeft: () => Math.max(0, Math.ceil(seconds - (performance.now() - requestedAt) / 1000)) };
 }
 
-export const minutesAndSeconds = (seconds: number) =>
-  `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
+/** From an hour on, with the hours before them. */
+export function minutesAndSeconds(seconds: number): string {
+  const minutes = Math.floor(seconds / 60);
+  const rest = (count: number) => String(count % 60).padStart(2, '0');
+  return `${minutes < 60 ? minutes : `${Math.floor(minutes / 60)}:${rest(minutes)}`}:${rest(seconds)}`;
+}
 
 /** Returns 5, 2 or 1 when the remaining time passes that many minutes, else 0. */
 export const announcedMinutes = (before: number, now: number): number =>

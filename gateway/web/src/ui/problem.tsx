@@ -5,8 +5,17 @@ import { problems } from '../text/problems.ts';
 import { ui } from '../text/ui.ts';
 import { Button } from './button.tsx';
 
+type Words = Record<string, string | undefined>;
+
+/** The words for `wrong-state`, whose reason says more than any text for its code. */
+export const stateText = ({ code, members }: Problem): string | undefined =>
+  code === 'wrong-state' ? (problems.byReason as Words)[String(members.reason)] : undefined;
+
 export function problemText(problem: Problem): string {
-  const known = (problems.byCode as Record<string, string | undefined>)[problem.code];
+  const known =
+    stateText(problem)
+    ?? (problems.byCode as Words)[problem.code]
+    ?? (problems.byReason as Words)[String(problem.members.reason)];
   if (known) return known;
   if (problem.status === 401) return problems.signedOut;
   if (problem.status === 429 || problem.status === 503) return problems.busy;

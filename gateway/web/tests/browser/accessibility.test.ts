@@ -26,7 +26,6 @@ test('customer pages have no accessibility faults', async () => {
     await check(page, address);
   }
 
-  await page.getByRole('button', { name: 'Find the best seats' }).click();
   await page.getByRole('button', { name: 'Continue to payment' }).click();
   await page.getByRole('dialog').waitFor();
   await check(page, 'dialog');

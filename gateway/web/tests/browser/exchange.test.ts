@@ -22,6 +22,8 @@ test('a guest exchanges a ticket for a dearer showing and pays the difference', 
   await page.getByText(/To pay: \D*2[.,]50/).waitFor();
   await check(page, 'exchange');
   await page.getByRole('button', { name: 'Exchange now' }).click();
+  await page.getByRole('row', { name: /^Your old tickets −12,50/ }).waitFor();
+  await page.getByRole('row', { name: /^Left to pay 2,50/ }).waitFor();
   await page.getByRole('button', { name: /^Pay \D*2[.,]50/ }).click();
   await page.getByRole('img', { name: 'QR code of seat A1' }).waitFor();
 

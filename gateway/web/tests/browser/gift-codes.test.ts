@@ -40,6 +40,8 @@ test('a manager issues a gift card, and a customer pays with a voucher, that car
     await dialog.getByRole('button', { name }).click();
     await dialog.waitFor({ state: 'detached' });
   }
+  for (const name of [/^Total 10,00/, /^Gift card −6,00/, /^Left to pay 4,00/])
+    await page.getByRole('row', { name }).waitFor();
   await page.getByRole('button', { name: /^Pay \D*4[.,]00/ }).click();
   await page.getByRole('img', { name: 'QR code of seat C3' }).waitFor();
 });

@@ -24,7 +24,7 @@ test('a purchase by keyboard alone, and the tickets without a network', async ()
   await page.getByText('Your seats are held for').waitFor();
   await page.getByRole('button', { name: /^Pay/ }).focus();
   await press('Enter');
-  await page.getByRole('img', { name: 'QR code of seat C4' }).waitFor();
+  await page.getByRole('img', { name: 'QR code for everybody' }).waitFor();
 
   // The files of the list are the last that are saved.
   await until(() =>
@@ -36,8 +36,10 @@ test('a purchase by keyboard alone, and the tickets without a network', async ()
   await page.context().setOffline(true);
   await page.reload();
   await page.getByText('You are offline.').waitFor();
-  assert.equal(await page.getByRole('img', { name: /QR code/ }).count(), 2);
-  await page.getByRole('img', { name: 'One code for everybody' }).waitFor();
+  await page.getByText('1 Test Street').waitFor();
+  await page.getByText('Arriving separately?').click();
+  assert.equal(await page.getByRole('img', { name: /QR code of seat/ }).count(), 2);
+  await page.getByRole('img', { name: 'QR code for everybody' }).waitFor();
   await page.goto('/reservations');
   await page.getByText('C3, C4').waitFor();
 });
@@ -87,7 +89,6 @@ test('lost responses and double clicks neither reserve nor pay twice', async () 
     if (request.method() === 'POST' && request.url().endsWith('/reservations'))
       keys.add(request.headers()['idempotency-key']);
   });
-  await page.getByRole('button', { name: 'Find the best seats' }).click();
   await page
     .getByRole('button', { name: /^Remove seat/ })
     .first()

@@ -51,7 +51,6 @@ walk('the pictures of the seat map and a ticket', async () => {
   const { show } = await emptyDemoShow();
   await fill(show);
   const page = await visit(`/shows/${show.id}`, WIDE);
-  await page.getByRole('button', { name: 'Find the best seats' }).click();
   await picture(page, 'seat-map', page.getByRole('button', { name: /^Remove seat/ }));
 
   await page.setViewportSize(PHONE.viewport);
@@ -60,6 +59,14 @@ walk('the pictures of the seat map and a ticket', async () => {
   await giveName(page);
   await page.getByRole('button', { name: /^Pay/ }).click();
   await picture(page, 'ticket', page.getByRole('img', { name: /QR code/ }));
+});
+
+walk('the picture of a programme on a phone', async () => {
+  const { cinema } = await emptyDemoShow();
+  const page = await visit(`/cinemas/${cinema.id}`, { ...PHONE, colorScheme: 'dark' });
+  // Most of today's shows may be over.
+  await page.locator('.days a').nth(1).click();
+  await picture(page, 'browse', page.locator('.time'));
 });
 
 walk('the picture of the operators’ page', async () => {
@@ -247,10 +254,6 @@ walk('the pictures of free seating and of a move', async () => {
 
   await post(`/v1/shows/${show.id}/change-hall`, { hall_id: show.hall_id, free_seating: true });
   const customer = await visit(`/shows/${show.id}`, DESK);
-  await customer
-    .getByRole('button', { name: /^One more: Places/ })
-    .first()
-    .click({ clickCount: 2 });
   await picture(customer, 'free-seating', customer.getByText('2 tickets'));
 });
 

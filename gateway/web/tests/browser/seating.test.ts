@@ -26,7 +26,7 @@ async function freeShow(): Promise<string> {
 test('a guest buys places in free seating, and sees no seat', async () => {
   const show = await freeShow();
   const page = await visit(`/shows/${show}`);
-  await page.getByRole('button', { name: 'One more: Places, Adult' }).click();
+  await page.getByRole('button', { name: 'One less: Places, Adult' }).click();
   await page.getByRole('button', { name: 'One more: Places, Child' }).click();
   await page.getByText('Wheelchair places').click();
   await page.getByRole('button', { name: 'One more: Wheelchair places, Adult' }).click();
@@ -36,6 +36,7 @@ test('a guest buys places in free seating, and sees no seat', async () => {
   await page.getByRole('button', { name: 'Continue to payment' }).click();
   await giveName(page);
   await page.getByRole('button', { name: /^Pay \D*33[.,]00/ }).click();
+  await page.getByText('Arriving separately?').click();
   await page.getByRole('img', { name: 'QR code of the ticket' }).nth(2).waitFor();
   await page.getByRole('button', { name: /^Cancel/ }).click();
   await page.getByRole('checkbox', { name: 'Free seating, Child' }).waitFor();

@@ -40,6 +40,7 @@ test('a deadline counts from the request, not from the answer', () => {
   assert.equal(deadline(600, performance.now() - 20_000).secondsLeft(), 580);
   assert.equal(deadline(5, performance.now() - 20_000).secondsLeft(), 0);
   assert.equal(minutesAndSeconds(65), '1:05');
+  assert.equal(minutesAndSeconds(7265), '2:01:05');
 });
 
 test('5, 2 and 1 minutes are announced once, also when a timer was late', () => {

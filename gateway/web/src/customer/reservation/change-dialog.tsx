@@ -71,13 +71,7 @@ function NewSeats({ show, hall, reservation: { id, seats }, onDone, onClose }: P
       <p role="status">
         <strong>{showText.chosen(names)}</strong> {isComplete && !moves && text.otherPrice}
       </p>
-      {problem?.code === 'wrong-state' ? (
-        <p class="notice bad" role="alert">
-          {text.changeRefused}
-        </p>
-      ) : (
-        <ProblemNote problem={problem} />
-      )}
+      <ProblemNote problem={problem} />
       <p class="actions">
         <Button primary busy={busy} disabled={!isComplete || !moves?.length} onClick={run}>
           {showText.change}

@@ -13,7 +13,7 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { Field } from '../../ui/field.tsx';
 import { useSubmit } from '../../ui/hooks.ts';
 import { money } from '../../ui/money.ts';
-import { problemText } from '../../ui/problem.tsx';
+import { problemText, stateText } from '../../ui/problem.tsx';
 
 const POLL_MS = 1500;
 
@@ -23,7 +23,9 @@ export const discountText = ({ discount: { type, value }, currency }: NonNullabl
 export const CodeNote = ({ problem }: { problem: Problem | undefined }) =>
   problem ? (
     <p class="notice bad" role="alert">
-      {(text.problems as Record<string, string | undefined>)[problem.code] ?? problemText(problem)}
+      {stateText(problem)
+        ?? (text.problems as Record<string, string | undefined>)[problem.code]
+        ?? problemText(problem)}
     </p>
   ) : null;
 

@@ -14,14 +14,18 @@ import { beginsAt } from '../../ui/sale.ts';
 import { dateAndTime } from '../../ui/time.ts';
 
 const CHECK_MS = 5000;
+/** What applies if the terms state nothing. */
+const RELEASE_MIN = 30;
 
 interface ChoiceProps {
   reservation: Reservation;
-  show: Show;
+  show: Show | undefined;
+  /** The cinema takes no payments online. */
+  isOnlyWay: boolean;
   onKept: () => Promise<void>;
 }
 
-export function CounterChoice({ reservation, show, onKept }: ChoiceProps) {
+export function CounterChoice({ reservation, show, isOnlyWay, onKept }: ChoiceProps) {
   const { id, pay_at_counter, exchanged_from, due } = reservation;
   const [awaitsLink, setAwaitsLink] = useState(false);
   const now = useNow();
@@ -42,12 +46,26 @@ export function CounterChoice({ reservation, show, onKept }: ChoiceProps) {
     return () => clearInterval(timer);
   }, [awaitsLink, problem, pay_at_counter]);
 
-  const minutes = Math.max(show.terms!.pay_at_counter!.release_min, -(show.sale_ends_min?.counter ?? 0));
-  if (pay_at_counter || exchanged_from || !due.amount || now >= beginsAt(show) - minutes * 60_000) return null;
+  if (pay_at_counter || !due.amount) return null;
+  const minutes = Math.max(
+    show?.terms?.pay_at_counter?.release_min ?? RELEASE_MIN,
+    -(show?.sale_ends_min?.counter ?? 0),
+  );
+  const isPossible = !exchanged_from && !(show && now >= beginsAt(show) - minutes * 60_000);
+  // The usual words of a refusal suggest paying here.
+  if (isOnlyWay && (!isPossible || (problem && text.problems[problem.code]))) {
+    return (
+      <p class="notice" role="alert">
+        {text.only} {text.buyThere(reservation.reference)}
+      </p>
+    );
+  }
+  if (!isPossible) return null;
   return (
     <>
+      {isOnlyWay && <p class="notice">{text.only}</p>}
       <p class="actions">
-        <Button busy={busy} onClick={run}>
+        <Button primary={isOnlyWay} busy={busy} onClick={run}>
           {text.choose}
         </Button>
         <span class="soft">{text.means(minutes)}</span>
@@ -69,11 +87,12 @@ export function CounterChoice({ reservation, show, onKept }: ChoiceProps) {
 
 interface KeptProps {
   reservation: Reservation;
+  isOnlyWay: boolean;
   deadline: Deadline;
   onEnd: () => Promise<void>;
 }
 
-export function Kept({ reservation: { reference, pay_by_local }, deadline, onEnd }: KeptProps) {
+export function Kept({ reservation: { reference, pay_by_local }, isOnlyWay, deadline, onEnd }: KeptProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   // The button that led here was further down, and is gone.
   useEffect(() => heading.current?.focus(), []);
@@ -91,7 +110,9 @@ export function Kept({ reservation: { reference, pay_by_local }, deadline, onEnd
       <p>
         <strong>{text.payBy(dateAndTime(pay_by_local!))}</strong>
       </p>
-      <p>{text.how}</p>
+      <p>
+        {text.how} {!isOnlyWay && text.orHere}
+      </p>
     </section>
   );
 }

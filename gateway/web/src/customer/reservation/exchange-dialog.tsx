@@ -5,6 +5,7 @@ import { useState } from 'preact/hooks';
 import { once } from '../../api/attempt.ts';
 import { call, read } from '../../api/client.ts';
 import { now } from '../../api/clock.ts';
+import { allPages } from '../../api/pages.ts';
 import type { ReservedSeat, Show } from '../../api/types.ts';
 import { isAnonymous, ticketTitle, wantedSeat } from '../../order/places.ts';
 import { pricingOf } from '../../order/pricing.ts';
@@ -69,14 +70,17 @@ export function ExchangeDialog(props: Props) {
 /** A show, and the others of its film in the same cinema whose sale has not ended. */
 async function showings(id: string, channel: 'online' | 'counter'): Promise<Show[]> {
   const own = await read('/v1/shows/{id}', { path: { id } });
-  const { items } = await read('/v1/shows', {
-    query: {
-      cinema_id: own.cinema_id,
-      movie_id: own.movie_id,
-      limit: 200,
-      ...(channel === 'counter' && { running: true }),
-    },
-  });
+  const items = await allPages(cursor =>
+    read('/v1/shows', {
+      query: {
+        cinema_id: own.cinema_id,
+        movie_id: own.movie_id,
+        limit: 200,
+        ...(channel === 'counter' && { running: true }),
+        cursor,
+      },
+    }),
+  );
   return [
     own,
     ...items.filter(show => show.id !== id && show.status === 'scheduled' && saleEndsAt(show, channel) > now()),
@@ -144,13 +148,7 @@ function NewSeats({ show, hall, old, reservation, page, onClose }: Props & ShowA
           </>
         )}
       </p>
-      {problem?.code === 'wrong-state' ? (
-        <p class="notice bad" role="alert">
-          {text.refused}
-        </p>
-      ) : (
-        <ProblemNote problem={problem} />
-      )}
+      <ProblemNote problem={problem} />
       <p class="actions">
         <Button primary busy={submit.busy} disabled={!quote} onClick={submit.run}>
           {text.confirm}

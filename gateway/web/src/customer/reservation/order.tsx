@@ -1,5 +1,7 @@
 // What a reservation has beside its seats: proofs, food and drink, fees, tax, cancellations and receipts.
 
+import type { ComponentChildren } from 'preact';
+
 import type { Reservation, Show } from '../../api/types.ts';
 import { Breakdown } from '../../order/breakdown.tsx';
 import { Menu, OrderedFood } from '../../order/food.tsx';
@@ -13,9 +15,11 @@ interface Props {
   terms: Show['terms'];
   /** Absent if food and drink cannot be changed. */
   onChange?: (() => Promise<void>) | undefined;
+  /** Continue the sum. */
+  children?: ComponentChildren;
 }
 
-export function Order({ reservation, terms, onChange }: Props) {
+export function Order({ reservation, terms, onChange, children }: Props) {
   const { breakdown, total, seats, reference, tickets, status, full_refund_until_local: until } = reservation;
   return (
     <>
@@ -33,6 +37,7 @@ export function Order({ reservation, terms, onChange }: Props) {
         <p class="hint">{text.collect(reference)}</p>
       </OrderedFood>
       {breakdown && <Breakdown breakdown={breakdown} total={total} />}
+      {children}
       {(status === 'reserved' || status === 'paid') && total.amount > 0 && (
         <p class="hint">{until ? text.inFull(dateAndTime(until)) : tiersText(reservation.refund_tiers)}</p>
       )}

@@ -1,6 +1,7 @@
 import { now } from '../../api/clock.ts';
 import type { Reservation } from '../../api/types.ts';
 import { booking as text } from '../../text/booking.ts';
+import { Refunds } from './refunds.tsx';
 import { Seats } from './seats.tsx';
 
 /** An expired, canceled or refunded reservation. Expired seats can be chosen again with one click. */
@@ -12,6 +13,7 @@ export function Over({ reservation }: { reservation: Reservation }) {
   return (
     <>
       <p class="notice">{text.over[status as keyof typeof text.over]}</p>
+      <Refunds reservation={reservation} />
       <Seats reservation={reservation} />
       {canBuy && (
         <p class="actions">

@@ -4,10 +4,11 @@ import { useEffect, useState } from 'preact/hooks';
 
 import { read } from '../../api/client.ts';
 import { openByMail, renew, resume, visitor } from '../../api/session.ts';
-import { store } from '../../api/storage.ts';
+import { store, stored } from '../../api/storage.ts';
 import type { Show } from '../../api/types.ts';
 import { booking as text } from '../../text/booking.ts';
 import { guest as guestText } from '../../text/guest.ts';
+import '../../text/reasons.ts';
 import { deadline } from '../../ui/deadline.ts';
 import { FilmPicture } from '../../ui/film-picture.tsx';
 import { useLoad } from '../../ui/hooks.ts';
@@ -17,16 +18,18 @@ import { ProblemPage } from '../../ui/problem.tsx';
 import { ShowFacts } from '../../ui/show-facts.tsx';
 import { SignedIn } from '../../ui/signed-in.tsx';
 import { clockTime, longDate, setPageCurrency } from '../../ui/time.ts';
-import { useShop } from '../shop/use-shop.ts';
+import { Address } from './address.tsx';
 import { ExchangeNote } from './exchange.tsx';
 import { Held } from './held.tsx';
+import { loadReservation } from './load.ts';
 import { Order } from './order.tsx';
-import { type Codes, loadCodes, loadReservation, savedTickets, saveTickets } from './saved.ts';
+import { loadTicket, type Saved, savedTickets, saveTickets } from './saved.ts';
 import { useSaved } from './use-saved.ts';
 import { Tickets } from './tickets.tsx';
 
 const FirstPassword = lazy(async () => (await import('../account/first-password.tsx')).FirstPassword);
 const LostLinks = lazy(async () => (await import('./lost-links.tsx')).LostLinks);
+const Refunds = lazy(async () => (await import('./refunds.tsx')).Refunds);
 const Over = lazy(async () => (await import('./over.tsx')).Over);
 
 /**
@@ -59,10 +62,15 @@ let offer: Show | undefined;
 
 async function load() {
   const { reservation, requestedAt, ...rest } = await loadReservation(id);
+  // Mails and the provider link to every order here.
+  if (reservation.gift_card) await new Promise(() => location.replace(`/gift-orders/${id}`));
   // The list of bookings shows it also while the API's list does not contain it yet.
   store('sessionStorage', 'reservation', id);
+  const held = `held.${reservation.show_id}`;
+  if (reservation.status !== 'reserved' && stored('sessionStorage', held) === id)
+    store('sessionStorage', held, undefined);
   // Loaded before the page is shown, so that the menu does not move the button that pays. Paying works without it.
-  if (reservation.breakdown) {
+  if (reservation.breakdown || rest.isCounterOnly) {
     const path = { id: reservation.show_id };
     offer ??= await read('/v1/shows/{id}', { path }).catch(() => undefined);
   }
@@ -72,8 +80,7 @@ async function load() {
 function ReservationPage() {
   const { data, problem, reload } = useLoad(load);
   const saved = useSaved(() => savedTickets(id), !!data);
-  const [codes, setCodes] = useState<Codes>({});
-  useShop(data?.reservation.show.cinema_id);
+  const [ticket, setTicket] = useState<Saved>();
 
   // Reload after the device slept, which stops timers, or after another tab has paid.
   useEffect(() => {
@@ -85,10 +92,10 @@ function ReservationPage() {
   }, [reload]);
   useEffect(() => {
     if (data?.reservation.status !== 'paid') return;
-    void loadCodes(data.reservation)
-      .then(codes => {
-        setCodes(codes);
-        return saveTickets({ reservation: data.reservation, codes });
+    void loadTicket(data.reservation)
+      .then(ticket => {
+        setTicket(ticket);
+        return saveTickets(ticket);
       })
       .catch(error => console.warn('The tickets could not be saved on this device.', error));
   }, [data]);
@@ -103,27 +110,43 @@ function ReservationPage() {
   setTitle(`${title}: ${show.title}`);
   return (
     <article class="reservation">
-      <header class="pictured">
-        <FilmPicture showId={reservation.show_id} />
-        <p class="kicker">{title}</p>
-        <h1>{show.title}</h1>
-        <p class="lead">
-          <time dateTime={show.starts_at}>
-            {longDate(show.starts_at_local)}, <strong>{clockTime(show.starts_at_local)}</strong>
-          </time>
-          {' · '}
-          <a href={`/cinemas/${show.cinema_id}`}>{show.cinema_name}</a>, {show.hall_name}
-        </p>
-        <ShowFacts show={show} full />
-      </header>
+      {status === 'paid' ? (
+        <p class="kicker paid">{title}</p>
+      ) : (
+        <header class="pictured">
+          <FilmPicture showId={reservation.show_id} />
+          <p class={`kicker ${status}`}>{title}</p>
+          <h1>{show.title}</h1>
+          <p class="lead">
+            <time dateTime={show.starts_at}>
+              {longDate(show.starts_at_local)}, <strong>{clockTime(show.starts_at_local)}</strong>
+            </time>
+            {' · '}
+            <a href={`/cinemas/${show.cinema_id}`}>{show.cinema_name}</a>, {show.hall_name}
+          </p>
+          <ShowFacts show={show} full />
+        </header>
+      )}
       <ExchangeNote reservation={reservation} page="/reservations/" />
+      {data
+        && status === 'paid'
+        && reservation.tickets.some(({ status }) => status === 'canceled' || status === 'refunded') && (
+          <Refunds reservation={reservation} />
+        )}
       {data && status === 'reserved' ? (
         <Held {...data} reload={reload} />
       ) : status === 'paid' ? (
-        <Tickets reservation={reservation} codes={data ? codes : saved!.codes} isOffline={!data} onChange={reload} />
+        <Tickets
+          codes={{}}
+          {...(data ? ticket : saved)}
+          reservation={reservation}
+          isOffline={!data}
+          onChange={reload}
+        />
       ) : (
         <Over reservation={reservation} />
       )}
+      {data && status === 'paid' && cameAsGuest && <Address reservation={reservation} />}
       {status !== 'reserved' && <Order reservation={reservation} terms={data?.offer?.terms} />}
       {data && status === 'paid' && cameAsGuest && (
         <details class="offer">

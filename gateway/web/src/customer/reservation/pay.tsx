@@ -15,10 +15,12 @@ interface Props {
   isTest: boolean;
   /** The last payment has failed. */
   hasFailed: boolean;
+  /** Runs first, because paying may leave the page. */
+  onBook: () => Promise<void>;
   onPaid: () => Promise<void>;
 }
 
-export function Pay({ reservation, isTest, hasFailed, onPaid }: Props) {
+export function Pay({ reservation, isTest, hasFailed, onBook, onPaid }: Props) {
   // During an upgrade, regions with the previous release send no `due`.
   const { total, due = total } = reservation;
   const [token, setToken] = useState<TestCard>('tok_ok');
@@ -37,6 +39,7 @@ export function Pay({ reservation, isTest, hasFailed, onPaid }: Props) {
   const { busy, problem, run } = useSubmit(async () => {
     const means = isTest ? ({ method: 'card', token } as const) : ({ method: 'online', token: 'hosted_page' } as const);
     setObstacle(undefined);
+    await onBook();
     const payment = await startPayment(reservation, means, keepsWaiting).catch(async error => {
       // For instance, another tab has paid: the page then shows the tickets.
       await onPaid();

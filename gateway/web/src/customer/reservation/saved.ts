@@ -3,20 +3,29 @@
 
 import { call, download } from '../../api/client.ts';
 import type { Reservation } from '../../api/types.ts';
-import { hasTestProvider } from './methods.ts';
 
 /** QR codes as `data:` URLs, by ticket id. The group's has the id of the reservation. */
-export type Codes = Record<string, string>;
+type Codes = Record<string, string>;
 export interface Saved {
   reservation: Reservation;
   codes: Codes;
+  facts?: Awaited<ReturnType<typeof loadFacts>> | undefined;
 }
 
 const CACHE = 'tickets';
 const DAY_MS = 86_400_000;
 const addressOf = (id: string) => `/saved-tickets/${id}`;
 
-export async function loadCodes({ id, tickets }: Reservation): Promise<Codes> {
+export const loadFacts = (id: string, format: 'json' | 'google' = 'json') =>
+  call('get', '/v1/reservations/{id}/ticket', { path: { id }, query: { format } });
+
+/** The codes admit without the facts. */
+export async function loadTicket(reservation: Reservation): Promise<Saved> {
+  const [codes, facts] = await Promise.all([loadCodes(reservation), loadFacts(reservation.id).catch(() => undefined)]);
+  return { reservation, codes, facts };
+}
+
+async function loadCodes({ id, tickets }: Reservation): Promise<Codes> {
   const codes: Codes = {};
   const load = async (key: string, address: string) => {
     codes[key] = `data:image/svg+xml,${encodeURIComponent(await (await download(address)).text())}`;
@@ -64,17 +73,4 @@ async function forgetOld(cache: Cache): Promise<void> {
     const { reservation } = (await (await cache.match(request))!.json()) as Saved;
     if (Date.parse(reservation.show.starts_at) < Date.now() - DAY_MS) await cache.delete(request);
   }
-}
-
-/** Loads the reservation and its pending payment, if there is one. */
-export async function loadReservation(id: string) {
-  const requestedAt = performance.now();
-  const reservation = await call('get', '/v1/reservations/{id}', { path: { id } });
-  const payments =
-    reservation.status === 'reserved' && reservation.payments.length
-      ? (await call('get', '/v1/reservations/{id}/payments', { path: { id } })).items
-      : [];
-  const pending = payments.find(payment => payment.status === 'pending');
-  const isTest = reservation.status === 'reserved' && (await hasTestProvider(id));
-  return { reservation, requestedAt, pending, isTest, hasFailed: payments.at(-1)?.status === 'failed' };
 }

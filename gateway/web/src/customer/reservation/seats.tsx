@@ -5,7 +5,7 @@ import { booking as text } from '../../text/booking.ts';
 import { ui } from '../../text/ui.ts';
 import { money } from '../../ui/money.ts';
 
-/** What was booked, with prices. If the reservation has a breakdown, that states the total. */
+/** What was booked. If the reservation has a breakdown, only that states prices, so that the page has one sum. */
 export const Seats = ({ reservation: { seats, total, breakdown } }: { reservation: Reservation }) => (
   <table class="seats">
     <caption class="hidden">{text.seats}</caption>
@@ -17,7 +17,7 @@ export const Seats = ({ reservation: { seats, total, breakdown } }: { reservatio
             {orderedCategory(category, breakdown)}
             {type !== 'standard' && !isAnonymous(seat) && `, ${ui.seatTypes[type]}`}
           </td>
-          <td>{money(price)}</td>
+          {!breakdown && <td>{money(price)}</td>}
         </tr>
       ))}
     </tbody>

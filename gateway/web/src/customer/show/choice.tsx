@@ -1,6 +1,6 @@
 // Choosing seats: the live map, the ways around it, and the order.
 
-import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 
 import { resume, visitor } from '../../api/session.ts';
 import type { Reservation, Show } from '../../api/types.ts';
@@ -8,18 +8,17 @@ import type { Pricing } from '../../order/pricing.ts';
 import type { Feed } from '../../seat-map/feed.ts';
 import type { SeatMap } from '../../seat-map/index.ts';
 import type { Hall, Seat, Status } from '../../seat-map/seats.ts';
-import { similarSeat } from '../../seat-map/similar.ts';
 import { show as text } from '../../text/show.ts';
 import { useSubmit } from '../../ui/hooks.ts';
 import { ProblemNote } from '../../ui/problem.tsx';
 import { toast } from '../../ui/toast.tsx';
-import { BestSeats } from './best-seats.tsx';
-import { ContactDialog, SeatList } from './lazy.tsx';
+import { keepSelection, startingSelection } from './kept.ts';
+import { ContactDialog, LostSeats, SeatList, SoldOut } from './lazy.tsx';
 import { Map } from './map.tsx';
 import { Order } from './order.tsx';
+import { Party } from './party.tsx';
 import { reserve } from './reserve.ts';
-import { keepSelection, type Selection, startingSelection, usualCategory } from './selection.ts';
-import { type Lost, LostSeats } from './lost-seats.tsx';
+import { GENERAL_TYPES, partyOf, type Selection, stepped, suggest, without, withSeat } from './selection.ts';
 
 export interface ChoiceProps {
   feed: Feed;
@@ -31,16 +30,12 @@ export interface ChoiceProps {
 }
 
 export function Choice({ feed, show, pricing, hall, change, closed }: ChoiceProps) {
-  const [selection, setSelection] = useState<Selection>(() =>
-    change
-      ? { seats: change.seats.flatMap(({ seat, category }) => ({ seat: hall.byName.get(seat)!, category })) }
-      : startingSelection(show, hall),
-  );
-  const [lost, setLost] = useState<Lost[]>([]);
+  const [selection, setSelection] = useState(() => startingSelection(show, hall, change));
+  const [lost, setLost] = useState<Seat[]>([]);
   const [announcement, announce] = useState('');
   const [live, setLive] = useState(true);
-  /** False until the first statuses arrive; the map is dimmed meanwhile. */
-  const [known, setKnown] = useState(false);
+  /** The number of free seats for general use. The map is dimmed until it is known. */
+  const [free, setFree] = useState<number>();
   const [needsContact, setNeedsContact] = useState(false);
   const [isListOpen, setListOpen] = useState(false);
   const map = useRef<SeatMap | undefined>(undefined);
@@ -48,51 +43,41 @@ export function Choice({ feed, show, pricing, hall, change, closed }: ChoiceProp
   const current = useRef(selection);
   current.current = selection;
   const chosen = selection.seats.map(({ seat }) => seat);
+  const party = partyOf(selection);
 
   /** Seats of the reservation that is being changed are held by this visitor, so they can be selected. */
   const statusFor = (seat: Seat, status: Status): Status =>
     status === 'h' && change?.seats.some(own => own.seat === seat.name) ? 'f' : status;
   const isFree = (seat: Seat) => map.current?.statusOf(seat) === 'f';
 
-  const select = useCallback(
-    (next: Selection) => {
-      current.current = next;
-      setSelection(next);
-      keepSelection(show.id, next);
-    },
-    [show.id],
-  );
-
-  const pick = (seat: Seat) => {
-    const seats = current.current.seats;
-    const without = seats.filter(other => other.seat !== seat);
-    const most = show.max_seats_per_customer;
-    if (without.length === seats.length) {
-      if (closed || !isFree(seat)) return announce(text.notFree(seat.name));
-      if (most && seats.length >= most) return toast(text.limit(most));
-      without.push({ seat, category: seats.at(-1)?.category ?? usualCategory(show) });
-    }
-    select({ seats: without });
-    setLost(lost.filter(other => other.seat !== seat && other.instead !== seat));
-    announce(text.chosen(without.map(({ seat }) => seat.name)));
+  const refresh = (next: Selection) => {
+    current.current = next.isSuggested ? suggest(show, hall, partyOf(next), seat => !closed && isFree(seat)) : next;
+    setSelection(current.current);
+  };
+  const select = (next: Selection) => {
+    refresh(next);
+    keepSelection(show.id, current.current);
+    announce(text.chosen(current.current.seats.map(({ seat }) => seat.name)));
   };
 
-  /** Removes seats that somebody else has taken, and looks for others nearby. */
-  const drop = useCallback(
-    (taken: Seat[]) => {
-      if (!taken.length) return;
-      const kept = current.current.seats.filter(({ seat }) => !taken.includes(seat));
-      const near = kept.map(({ seat }) => seat);
-      const found = taken.map(seat => {
-        const instead = similarSeat(hall, seat, near, isFree);
-        if (instead) near.push(instead);
-        return { seat, instead };
-      });
-      select({ seats: kept });
-      setLost(before => [...before, ...found]);
-    },
-    [hall, select],
-  );
+  const pick = (seat: Seat, replaced = lost[0]) => {
+    let next = without(current.current, [seat]);
+    if (next.seats.length === current.current.seats.length) {
+      const most = show.max_seats_per_customer;
+      if (closed || !isFree(seat)) return announce(text.notFree(seat.name));
+      next = withSeat(show, current.current, seat);
+      if (most && next.seats.length > most) return toast(text.limit(most));
+    }
+    select(next);
+    setLost(lost.filter(other => other !== replaced));
+  };
+
+  /** Removes seats that somebody else has taken. */
+  const drop = (taken: Seat[]) => {
+    if (!taken.length) return;
+    select(without(current.current, taken));
+    setLost(before => [...before, ...taken]);
+  };
 
   useEffect(
     () =>
@@ -102,7 +87,6 @@ export function Choice({ feed, show, pricing, hall, change, closed }: ChoiceProp
             [...letters].map((status, i) => statusFor(hall.seats[i]!, status as Status)).join(''),
           );
           check();
-          setKnown(true);
         },
         change(seats) {
           for (const { seat: name, status } of seats) {
@@ -117,7 +101,10 @@ export function Choice({ feed, show, pricing, hall, change, closed }: ChoiceProp
   );
   // Skipped while a reservation request is running, because its own seats change to `held`.
   const check = () => {
-    if (!reserving.current) drop(current.current.seats.map(({ seat }) => seat).filter(seat => !isFree(seat)));
+    if (reserving.current) return;
+    setFree(hall.seats.filter(seat => GENERAL_TYPES.includes(seat.type) && isFree(seat)).length);
+    if (current.current.isSuggested) refresh(current.current);
+    else drop(current.current.seats.map(({ seat }) => seat).filter(seat => !isFree(seat)));
   };
 
   const { busy, problem, run } = useSubmit(async () => {
@@ -136,55 +123,80 @@ export function Choice({ feed, show, pricing, hall, change, closed }: ChoiceProp
 
   return (
     <div class="choice">
-      <div class="ways">
-        {!closed && !change && (
-          <BestSeats
+      {!closed && (
+        <div class="ways">
+          <Party
             show={show}
-            hall={hall}
-            onFound={found => {
-              select(found);
-              setLost([]);
-              announce(text.chosen(found.seats.map(({ seat }) => seat.name)));
-              map.current?.show(found.seats[0]!.seat);
-            }}
+            party={party}
+            type={chosen[0]?.type ?? 'standard'}
+            onStep={(category, step) => select(stepped(current.current, category, step))}
           />
-        )}
-        {!closed && (
-          <details class="seat-list" onToggle={event => setListOpen(event.currentTarget.open)}>
-            <summary>{text.list}</summary>
-            {isListOpen && <SeatList hall={hall} chosen={chosen} isFree={isFree} onPick={pick} />}
-          </details>
-        )}
-      </div>
+          {free !== undefined && free < party.length && !chosen.length && (
+            <SoldOut showId={show.id} free={free} wanted={party.length} />
+          )}
+        </div>
+      )}
       <Map
         show={show}
         hall={hall}
-        known={known}
+        known={free !== undefined}
         chosen={chosen}
         onPick={pick}
         onReady={ready => {
           map.current = ready;
         }}
       />
-      <aside>
+      <div class="chosen">
+        {!closed && (
+          <details class="seat-list" onToggle={event => setListOpen(event.currentTarget.open)}>
+            <summary>{text.list}</summary>
+            {isListOpen && <SeatList hall={hall} chosen={chosen} isFree={isFree} onPick={pick} />}
+          </details>
+        )}
+        {!closed && !selection.isSuggested && (
+          <button
+            type="button"
+            class="link"
+            onClick={() => {
+              select({ ...selection, isSuggested: true });
+              setLost([]);
+            }}
+          >
+            {text.best}
+          </button>
+        )}
         {!live && <p class="notice late">{text.notLive}</p>}
-        <LostSeats lost={lost} onTake={seat => pick(seat)} onClose={() => setLost([])} />
-        <ProblemNote problem={problem} />
         <Order
           pricing={pricing}
           show={show}
           seats={selection.seats}
           busy={busy}
           changing={!!change}
-          onRemove={pick}
+          onRemove={seat => select({ ...without(selection, [seat]), unseated: selection.unseated })}
           onReserve={start}
           onCategory={(seat, category) =>
             select({
+              ...selection,
               seats: selection.seats.map(other => (other.seat === seat ? { seat, category } : other)),
             })
           }
-        />
-      </aside>
+        >
+          {lost.length > 0 && (
+            <LostSeats
+              hall={hall}
+              lost={lost}
+              chosen={chosen}
+              isFree={isFree}
+              onTake={pick}
+              onClose={() => setLost([])}
+            />
+          )}
+          <ProblemNote problem={problem} />
+          {!selection.isSuggested && party.length > chosen.length && (
+            <p class="soft">{text.unseated(party.length - chosen.length)}</p>
+          )}
+        </Order>
+      </div>
       <p role="status" class="hidden">
         {announcement}
       </p>

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 
 import { continueAsGuest } from '../../api/session.ts';
-import { show as text } from '../../text/show.ts';
+import { address as text } from '../../text/address.ts';
 import { ui } from '../../text/ui.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -9,6 +9,7 @@ import { signInAddress } from '../../ui/frame.tsx';
 import { useSubmit } from '../../ui/hooks.ts';
 import { EmailField, NameField } from '../../ui/person-fields.tsx';
 import { ProblemNote } from '../../ui/problem.tsx';
+import { TypoHint } from '../address/typo-hint.tsx';
 
 /** Asks where the tickets go. An account is possible but not needed. */
 export function ContactDialog({ onDone, onClose }: { onDone: () => void; onClose: () => void }) {
@@ -23,6 +24,7 @@ export function ContactDialog({ onDone, onClose }: { onDone: () => void; onClose
       <form onSubmit={run}>
         <NameField value={name} onText={setName} problem={problem} />
         <EmailField value={email} onText={setEmail} problem={problem} hint={text.emailHint} />
+        <TypoHint email={email} onTake={setEmail} />
         <ProblemNote problem={problem} />
         <Button type="submit" primary busy={busy}>
           {text.continue}

@@ -1,3 +1,5 @@
+import type { ComponentChildren } from 'preact';
+
 import type { Show } from '../../api/types.ts';
 import type { Pricing } from '../../order/pricing.ts';
 import type { Seat } from '../../seat-map/seats.ts';
@@ -19,10 +21,12 @@ interface Props {
   onCategory: (seat: Seat, category: string) => void;
   onRemove: (seat: Seat) => void;
   onReserve: () => void;
+  /** Messages, which stay in sight together with the button. */
+  children: ComponentChildren;
 }
 
 /** The selected seats with their categories and prices, and the button that reserves them. */
-export function Order({ show, pricing, seats, busy, changing, onCategory, onRemove, onReserve }: Props) {
+export function Order({ show, pricing, seats, busy, changing, onCategory, onRemove, onReserve, children }: Props) {
   const categories = categoriesOf(show);
   const total =
     pricing?.total(seats) ?? sum(seats.flatMap(({ seat, category }) => priceOf(show, seat, category) ?? []));
@@ -31,7 +35,6 @@ export function Order({ show, pricing, seats, busy, changing, onCategory, onRemo
       <h2 id="order" class="hidden">
         {text.order}
       </h2>
-      {!seats.length && <p class="soft">{text.nothingChosen}</p>}
       <ul>
         {seats.map(({ seat, category }) => {
           const price = priceOf(show, seat, category);
@@ -64,18 +67,24 @@ export function Order({ show, pricing, seats, busy, changing, onCategory, onRemo
           {note}
         </p>
       ))}
-      {seats.length > 0 && (
-        <div class="pay">
-          {total && (
-            <p>
-              <span>{text.seats(seats.length)}</span> <strong>{money(total)}</strong>
-            </p>
-          )}
-          <Button primary busy={busy} onClick={onReserve}>
-            {changing ? text.change : text.reserve}
-          </Button>
-        </div>
-      )}
+      <div class="next">
+        {children}
+        {seats.length > 0 && (
+          <div class="pay">
+            {total && (
+              <p>
+                <span>
+                  {seats.length > 3 ? text.seats(seats.length) : seats.map(({ seat }) => seat.name).join(', ')}
+                </span>{' '}
+                <strong>{money(total)}</strong>
+              </p>
+            )}
+            <Button primary busy={busy} onClick={onReserve}>
+              {changing ? text.change : text.reserve}
+            </Button>
+          </div>
+        )}
+      </div>
     </section>
   );
 }

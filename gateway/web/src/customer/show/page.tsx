@@ -73,7 +73,7 @@ function ShowPage() {
   return (
     <article class="show">
       <header class="pictured">
-        <FilmPicture showId={show.id} movieId={show.movie_id} />
+        <FilmPicture showId={show.id} show={show} />
         <h1>
           <a href={`/films/${show.movie_id}`}>{show.title}</a>
         </h1>

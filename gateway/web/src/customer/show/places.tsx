@@ -17,6 +17,8 @@ import { ProblemNote } from '../../ui/problem.tsx';
 import type { ChoiceProps } from './choice.tsx';
 import { ContactDialog } from './contact-dialog.tsx';
 import { changeTo, hold } from './reserve.ts';
+import { usualParty } from './selection.ts';
+import { SoldOut } from './sold-out.tsx';
 
 /** The most that one request can reserve. */
 const MOST = 100;
@@ -30,8 +32,14 @@ export function Places({ feed, show, pricing, hall, change, closed }: ChoiceProp
   const slot = `places.${show.id}`;
   const priceOf = ({ type, category }: Place) =>
     show.prices.find(price => price.seat_type === type && price.category === category)?.amount;
+  // Whoever comes back from the payment holds places already.
+  const usual = closed || stored('sessionStorage', `held.${show.id}`) ? [] : usualParty(show);
   const [chosen, setChosen] = useState(() =>
-    (change?.seats ?? stored<Place[]>('sessionStorage', slot) ?? [])
+    (
+      change?.seats
+      ?? stored<Place[]>('sessionStorage', slot)
+      ?? usual.map((category): Place => ({ type: 'standard', category }))
+    )
       .map(({ type, category }) => ({ type, category }))
       .filter(priceOf),
   );
@@ -132,14 +140,16 @@ export function Places({ feed, show, pricing, hall, change, closed }: ChoiceProp
         </p>
       ))}
       {isFull && <p class="hint">{showText.limit(chosen.length)}</p>}
-      {hasTooMany || problem?.code === 'seats-unavailable' ? (
+      {hasTooMany && ofType(chosen, 'standard') > left('standard') ? (
+        <SoldOut showId={show.id} free={left('standard')} wanted={ofType(chosen, 'standard')} />
+      ) : hasTooMany || problem?.code === 'seats-unavailable' ? (
         <p class="notice bad" role="alert">
           {text.tooFew}
         </p>
       ) : (
         <ProblemNote problem={problem} />
       )}
-      {chosen.length > 0 && !closed && (
+      {chosen.length > 0 && !closed && !hasTooMany && (
         <div class="pay">
           <p>
             <span>{text.tickets(chosen.length)}</span> <strong>{total && money(total)}</strong>

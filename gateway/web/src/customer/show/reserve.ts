@@ -2,9 +2,13 @@
 
 import { once } from '../../api/attempt.ts';
 import { call } from '../../api/client.ts';
+import type { components } from '../../api/schema.d.ts';
 import { store } from '../../api/storage.ts';
 import type { Reservation, WantedSeat } from '../../api/types.ts';
-import { type Best, keepSelection, type Selection } from './selection.ts';
+import { keepSelection, namedSeats } from './kept.ts';
+import { partyOf, type Selection } from './selection.ts';
+
+type Best = components['schemas']['BestSeats'];
 
 /** The suggested seats. The reservation's page explains the difference if the show assigned others. */
 export interface Suggested {
@@ -26,15 +30,17 @@ export const changeTo = (id: string, seats: WantedSeat[]): Promise<Reservation> 
 
 /** `change` is the reservation that gets the seats instead of a new one. */
 export async function reserve(showId: string, selection: Selection, change?: Reservation): Promise<Reservation> {
-  const { best } = selection;
-  const seats = selection.seats.map(({ seat, category }) => ({ seat: seat.name, category }));
+  const [seats, categories] = [namedSeats(selection), partyOf(selection)];
+  const best = selection.isSuggested && {
+    count: categories.length,
+    type: selection.seats[0]?.seat.type ?? null,
+    // During an upgrade, regions with the previous release know only `category`.
+    ...(new Set(categories).size > 1 ? { categories } : { category: categories[0]! }),
+  };
   // All visitors see the same suggestion. With `best` the show assigns free seats itself, so concurrent buyers do not
   // conflict.
   const reservation = await (change ? changeTo(change.id, seats) : hold(showId, best ? { best } : { seats }));
-  if (best)
-    store('sessionStorage', `suggested.${reservation.id}`, {
-      seats: seats.map(({ seat }) => seat),
-    } satisfies Suggested);
-  keepSelection(showId, { seats: [] });
+  store('sessionStorage', `suggested.${reservation.id}`, { seats: seats.map(({ seat }) => seat) } satisfies Suggested);
+  keepSelection(showId);
   return reservation;
 }

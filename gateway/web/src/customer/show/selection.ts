@@ -1,29 +1,25 @@
-// The seats that are selected but not reserved. They are stored, so that they survive a reload and signing in.
+// Who is coming, and the seats that are selected for them but not reserved. Pure functions.
 
-import { store, stored } from '../../api/storage.ts';
-import type { Money, Show } from '../../api/types.ts';
+import type { Money, SeatType, Show } from '../../api/types.ts';
+import { bestSeats } from '../../seat-map/best.ts';
 import type { Hall, Seat } from '../../seat-map/seats.ts';
+import { categoryOf } from '../../ui/category.ts';
+
+/** The most that one request can reserve. */
+const MOST = 100;
+/** The seats that are suggested, in this order. */
+export const GENERAL_TYPES: SeatType[] = ['standard', 'premium', 'vip'];
 
 export interface Chosen {
   seat: Seat;
   category: string;
 }
-/**
- * The request that `best-seats` answered. While the choice is unchanged, the reservation repeats it instead of naming
- * seats.
- */
-export interface Best {
-  count: number;
-  category: string;
-}
 export interface Selection {
   seats: Chosen[];
-  best?: Best | undefined;
-}
-
-interface Kept {
-  seats: { seat: string; category: string }[];
-  best?: Best;
+  /** The categories of the people who have no seat yet. */
+  unseated: string[];
+  /** The page has chosen the seats, and chooses again when the hall or the party changes. */
+  isSuggested?: boolean;
 }
 
 export const categoriesOf = (show: Show): string[] => [...new Set(show.prices.map(price => price.category))];
@@ -34,25 +30,56 @@ export const usualCategory = (show: Show): string => {
   return categories.includes('adult') ? 'adult' : (categories[0] ?? 'adult');
 };
 
-export const priceOf = (show: Show, seat: Seat, category: string): Money | undefined =>
+export const priceOf = (show: Show, seat: Pick<Seat, 'type'>, category: string): Money | undefined =>
   show.prices.find(price => price.seat_type === seat.type && price.category === category)?.amount;
 
-export function keepSelection(showId: string, { seats, best }: Selection): void {
-  const kept: Kept = {
-    seats: seats.map(({ seat, category }) => ({ seat: seat.name, category })),
-    ...(best && { best }),
-  };
-  store('sessionStorage', `selection.${showId}`, seats.length ? kept : undefined);
+export const partyOf = ({ seats, unseated }: Selection): string[] => [
+  ...seats.map(({ category }) => category),
+  ...unseated,
+];
+
+/** Whether one more person of the category fits into the order. */
+export const hasRoom = (show: Show, party: string[], category: string): boolean =>
+  party.length < Math.min(MOST, show.max_seats_per_customer ?? MOST)
+  && party.filter(other => other === category).length < (categoryOf(category, show.terms)?.max_per_order ?? MOST);
+
+/** Two people, unless a limit allows only one. */
+export function usualParty(show: Show): string[] {
+  const usual = usualCategory(show);
+  return hasRoom(show, [usual], usual) ? [usual, usual] : [usual];
 }
 
-/** The stored selection, else the seats in the address (`?seats=F12,F13`). */
-export function startingSelection(show: Show, hall: Hall): Selection {
-  const kept = stored<Kept>('sessionStorage', `selection.${show.id}`);
-  const named = new URLSearchParams(location.search).get('seats')?.split(',') ?? [];
-  const wanted = kept?.seats ?? named.map(seat => ({ seat, category: usualCategory(show) }));
-  const seats = wanted.flatMap(({ seat, category }) => {
-    const found = hall.byName.get(seat);
-    return found ? [{ seat: found, category }] : [];
-  });
-  return { seats, best: kept?.best };
+/** The best seats of the first type that has a seat and a price for everybody. */
+export function suggest(show: Show, hall: Hall, party: string[], isFree: (seat: Seat) => boolean): Selection {
+  for (const type of GENERAL_TYPES) {
+    if (!party.every(category => priceOf(show, { type }, category))) continue;
+    const seats = bestSeats(hall, party.length, type, isFree).map((seat, at) => ({ seat, category: party[at]! }));
+    if (seats.length) return { seats, unseated: [], isSuggested: true };
+  }
+  return { seats: [], unseated: party, isSuggested: true };
+}
+
+/** One person more or less. Somebody without a seat leaves first. */
+export function stepped(selection: Selection, category: string, step: 1 | -1): Selection {
+  const { seats, unseated } = selection;
+  if (step > 0) return { ...selection, unseated: [...unseated, category] };
+  const at = partyOf(selection).lastIndexOf(category);
+  return {
+    ...selection,
+    seats: seats.filter((_, i) => i !== at),
+    unseated: unseated.filter((_, i) => i !== at - seats.length),
+  };
+}
+
+/** Gives up seats. Their people still come, and get the next seats that are selected. */
+export const without = ({ seats, unseated }: Selection, given: Seat[]): Selection => ({
+  seats: seats.filter(({ seat }) => !given.includes(seat)),
+  unseated: partyOf({ seats: seats.filter(({ seat }) => given.includes(seat)), unseated }),
+});
+
+/** Seats the next person, or one more. The visitor's first own seat replaces the suggestion. */
+export function withSeat(show: Show, selection: Selection, seat: Seat): Selection {
+  const seats = selection.isSuggested ? [] : selection.seats;
+  const [category = usualCategory(show), ...unseated] = partyOf(selection).slice(seats.length);
+  return { seats: [...seats, { seat, category }], unseated };
 }

@@ -176,7 +176,16 @@ export function Sale({ feed, show: listed, hall, earlier, isClosed, onHeld }: Pr
       )}
       <aside>
         {!isLive && <p class="notice late">{showText.notLive}</p>}
-        <LostSeats lost={lost.map(seat => ({ seat, instead: undefined }))} onTake={pick} onClose={() => setLost([])} />
+        {lost.length > 0 && (
+          <LostSeats
+            hall={hall}
+            lost={lost}
+            chosen={seats.map(({ seat }) => seat)}
+            isFree={isFree}
+            onTake={seat => pick(seat)}
+            onClose={() => setLost([])}
+          />
+        )}
         {blocked && <Unblock showId={show.id} seats={[blocked]} onDone={() => setBlocked(undefined)} />}
         {step.name === 'seats' && (
           <Order

@@ -1,9 +1,11 @@
 import type { Problem } from '../../api/problem.ts';
 import { staff as text } from '../../text/staff.ts';
-import { problemText } from '../../ui/problem.tsx';
+import '../../text/reasons.ts';
+import '../../text/staff-reasons.ts';
+import { problemText, stateText } from '../../ui/problem.tsx';
 
 export const staffProblem = (problem: Problem): string =>
-  (text.problems as Record<string, string | undefined>)[problem.code] ?? problemText(problem);
+  stateText(problem) ?? (text.problems as Record<string, string | undefined>)[problem.code] ?? problemText(problem);
 
 /** An error in the words of staff. Errors of single fields are listed, because not every field can show its own. */
 export function Note({ problem }: { problem: Problem | undefined }) {

@@ -8,6 +8,7 @@ import { counter } from '../../text/counter.ts';
 import { till as text } from '../../text/till.ts';
 import { Button } from '../../ui/button.tsx';
 import { money } from '../../ui/money.ts';
+import { stateText } from '../../ui/problem.tsx';
 import { likelyAmounts } from '../frame/amounts.ts';
 import { staffProblem } from '../frame/note.tsx';
 import type { Desk } from './desk.ts';
@@ -58,7 +59,8 @@ function explain(problem: Problem, { shows, items }: Draft): string {
   const { show_id, item } = problem.members;
   const subject =
     shows.find(({ show }) => show.id === show_id)?.show.title ?? items.find(({ code }) => code === item)?.label;
-  const reason = text.problems[problem.code] ?? problem.errors[0]?.message ?? staffProblem(problem);
+  const reason =
+    stateText(problem) ?? text.problems[problem.code] ?? problem.errors[0]?.message ?? staffProblem(problem);
   return subject ? `${subject}: ${reason}` : reason;
 }
 

@@ -12,7 +12,6 @@ export const exchange: typeof en = {
   refund: refund => `Erstattung: ${refund}.`,
   even: 'Es ist nichts zu zahlen.',
   food: 'Nicht abgeholte Speisen und Getränke werden angerechnet und gehören nicht zur neuen Buchung.',
-  refused: 'Diese Tickets lassen sich hier nicht mehr umtauschen.',
   confirm: 'Jetzt umtauschen',
   keep: 'Tickets behalten',
 };

@@ -7,7 +7,11 @@ export const payAtCounter: typeof en = {
     'Bitte bestätigen Sie zuerst Ihre E-Mail-Adresse: Öffnen Sie den Link, den wir Ihnen geschickt haben, und lassen Sie diese Seite offen. Sie reserviert dann Ihre Plätze.',
   reference: code => `Reservierung ${code}`,
   payBy: time => `Zahlung an der Kasse bis ${time}.`,
-  how: 'Nennen Sie diesen Code oder Ihren Namen. Nach der Frist gehen die Plätze wieder in den Verkauf. Sie können auch hier bezahlen und müssen dann nicht anstehen.',
+  how: 'Nennen Sie diesen Code oder Ihren Namen. Nach der Frist gehen die Plätze wieder in den Verkauf.',
+  orHere: 'Sie können auch hier bezahlen und müssen dann nicht anstehen.',
+  only: 'In diesem Kino zahlen Sie an der Kasse.',
+  buyThere: code =>
+    `Diese Plätze lassen sich nicht länger zurücklegen. Zahlen Sie an der Kasse mit dem Code ${code}, solange sie reserviert sind, oder kaufen Sie Ihre Tickets dort.`,
   problems: {
     'counter-quota-reached':
       'Für diese Vorstellung lassen sich keine weiteren Plätze reservieren. Sie können sie aber jetzt kaufen.',

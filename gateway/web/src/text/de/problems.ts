@@ -8,6 +8,12 @@ export const problems: typeof en = {
   busy: 'Das ist gerade nicht möglich. Bitte versuchen Sie es gleich noch einmal.',
   ours: 'Der Fehler liegt bei uns. Bitte versuchen Sie es gleich noch einmal.',
   fields: 'Bitte prüfen Sie die markierten Felder.',
+  byReason: {
+    crowded: 'Gerade sind zu viele Leute hier. Bitte versuchen Sie es gleich noch einmal.',
+    'show-paused': 'Der Verkauf für diese Vorstellung pausiert. Bitte versuchen Sie es gleich noch einmal.',
+    unconfirmed: 'Das ist noch nicht bestätigt. Bitte versuchen Sie es noch einmal; nichts wird doppelt gebucht.',
+    payments: 'Kartenzahlung ist gerade nicht möglich. Bitte versuchen Sie es später.',
+  },
   byCode: {
     network: 'Wir sind nicht erreichbar. Bitte prüfen Sie Ihre Internetverbindung.',
     'needs-https': 'Anmelden und Buchen geht nur mit HTTPS. Bitte öffnen Sie diese Seite mit https://.',

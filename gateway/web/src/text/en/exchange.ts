@@ -13,7 +13,6 @@ export const exchange = {
   refund: (refund: string) => `Refund: ${refund}.`,
   even: 'There is nothing to pay.',
   food: 'Food and drink that were not collected are credited, and are not part of the new booking.',
-  refused: 'These tickets can no longer be exchanged here.',
   confirm: 'Exchange now',
   keep: 'Keep the tickets',
 };

@@ -8,6 +8,13 @@ export const problems = {
   busy: 'This is not available right now. Please try again in a moment.',
   ours: 'The mistake is ours. Please try again in a moment.',
   fields: 'Please check the marked fields.',
+  /** Of 503. Pages that can meet `wrong-state` add its reasons. */
+  byReason: {
+    crowded: 'Too many people are here right now. Please try again in a moment.',
+    'show-paused': 'Booking for this show is paused. Please try again in a moment.',
+    unconfirmed: 'We cannot confirm this yet. Please try again; nothing is booked twice.',
+    payments: 'Card payments are not available right now. Please try again later.',
+  },
   byCode: {
     network: 'We cannot be reached. Please check your connection.',
     'needs-https': 'Signing in and booking need HTTPS. Please open this page with https://.',

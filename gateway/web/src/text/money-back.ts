@@ -1,0 +1,1 @@
+export { moneyBack } from './en/money-back.ts';

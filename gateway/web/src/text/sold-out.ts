@@ -1,0 +1,1 @@
+export { soldOut } from './en/sold-out.ts';
