@@ -25,6 +25,17 @@ static TEXTS: LazyLock<Translations<Texts>> = LazyLock::new(|| {
     Translations::new(texts.expect("a test reads the same constant"))
 });
 
+/// The name of each language in the others; `gateway/web/dev/locale-data.ts` writes them.
+static LANGUAGES: LazyLock<BTreeMap<String, BTreeMap<String, String>>> = LazyLock::new(|| {
+    serde_json::from_str(include_str!("../texts/languages.json")).expect("a test reads the same constant")
+});
+
+/// An unknown language keeps its tag.
+fn language_name(tag: &str, reader: &str) -> String {
+    let names = LANGUAGES.get(&tag.split('-').next().unwrap_or_default().to_ascii_lowercase());
+    names.and_then(|names| names.get(reader)).cloned().unwrap_or_else(|| tag.to_uppercase())
+}
+
 impl ShowFacts {
     /// Everything but the note, in the language of this tag. Empty if there is nothing to say.
     pub fn line(&self, language: &str) -> String {
@@ -36,8 +47,8 @@ impl ShowFacts {
         };
         let mut parts = Vec::from_iter(stated(&texts.age_rating, &self.age_rating));
         parts.extend(self.attributes.iter().map(name));
-        parts.extend(stated(&texts.audio, &self.audio_language.to_uppercase()));
-        parts.extend(stated(&texts.subtitles, &self.subtitle_language.to_uppercase()));
+        parts.extend(stated(&texts.audio, &language_name(&self.audio_language, TEXTS.tag_of(texts))));
+        parts.extend(stated(&texts.subtitles, &language_name(&self.subtitle_language, TEXTS.tag_of(texts))));
         parts.join(", ")
     }
 }
@@ -56,11 +67,11 @@ mod tests {
         };
         assert_eq!(
             facts.line("de-AT"),
-            "Altersfreigabe: FSK 12, IMAX, Audiodeskription, Late night, Untertitel: DE"
+            "Altersfreigabe: FSK 12, IMAX, Audiodeskription, Late night, Untertitel: Deutsch"
         );
         assert_eq!(
             facts.line("sv"),
-            "Age rating: FSK 12, IMAX, Audio description, Late night, Subtitles: DE"
+            "Age rating: FSK 12, IMAX, Audio description, Late night, Subtitles: German"
         );
         assert_eq!(ShowFacts::default().line("en"), "");
     }

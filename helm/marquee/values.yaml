@@ -117,6 +117,13 @@ mail:
   # A URL: smtp://user:password@host:587?tls=required, or smtps://…
   smtpUrlKey: smtp-url
 
+# role region: passes for wallets (docs/operating/wallets.md), the same in all regions.
+wallet:
+  # A Secret with the key `pem`.
+  appleSecret: ""
+  # A Secret with the keys `issuer-id`, `account` and `pem`.
+  googleSecret: ""
+
 # role global: text messages (docs/operating/messages.md). They need a Secret with the provider's key.
 sms:
   # twilio, telnyx, or generic with providerUrl.

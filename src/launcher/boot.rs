@@ -157,7 +157,19 @@ fn launch(inner: &Inner, part: &Part) -> anyhow::Result<Launch> {
         log,
         sigquit_on_launcher_death: false,
         site: inner.site(&part.place),
-        environment: inner.past.iter().filter_map(|past| past.variable(part.service)).collect(),
+        environment: inner
+            .past
+            .iter()
+            .filter_map(|past| past.variable(part.service))
+            .chain(
+                inner
+                    .options
+                    .regional_environment
+                    .iter()
+                    .filter(|_| part.service == Service::Regional)
+                    .cloned(),
+            )
+            .collect(),
     })
 }
 

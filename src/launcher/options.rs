@@ -46,6 +46,8 @@ pub struct Options {
     pub home_per_sec: Option<u32>,
     /// Replaces the test payment provider if it has an account.
     pub stripe: StripeConfig,
+    /// Further settings of `regional`, as variables.
+    pub regional_environment: Vec<(String, String)>,
     /// Require TLS on the connections to services, Postgres and Redis. gRPC always uses it.
     pub tls: bool,
     /// Print no progress on standard error.
@@ -83,6 +85,7 @@ impl Default for Options {
             trusted_proxies: Vec::new(),
             home_per_sec: None,
             stripe: StripeConfig::default(),
+            regional_environment: Vec::new(),
             tls: false,
             quiet: true,
             log_format: LogFormat::Json,

@@ -32,6 +32,7 @@ mod exchange;
 mod expiry;
 mod fixtures;
 mod gift_codes;
+mod gift_orders;
 mod given_up;
 mod global_away;
 mod journals;
@@ -53,6 +54,7 @@ mod roles;
 mod routes;
 mod schema;
 mod selling;
+mod server;
 mod services;
 #[path = "../api/snapshot.rs"]
 mod snapshot;
@@ -62,6 +64,7 @@ mod tokens;
 mod traces;
 mod tunnel;
 mod upgrade;
+mod wallets;
 mod world;
 
 use std::future::Future;
@@ -98,6 +101,7 @@ const JOURNEYS: &[(&str, Journey)] = journeys! {
     "traces" => traces::walk,
     "audit" => audit::walk,
     "orders" => orders::walk,
+    "wallets" => wallets::walk,
     "bad-input" => bad_input::walk,
     "erasure" => erasure::walk,
     "services" => services::walk,
@@ -260,6 +264,7 @@ async fn three_regions() {
         let folder = DataFolder::new("three-regions");
         let mut options = small_demo(&upgrade::REGIONS, &folder.path, 0);
         options.otlp_url = Some(traces::start_collector().await);
+        options.regional_environment = wallets::environment();
         run(options, &journeys).await;
     }
 }

@@ -46,7 +46,10 @@ pub async fn walk(world: Arc<World>) {
         !mail_about(&guest_mails, &guests).contains("/account/"),
         "a mail to a guest without an account has a sign-in link: {guest_mails:?}"
     );
-    assert!(guest_mails[0].contains("filename=\"C1.png\""), "the mail has no ticket: {guest_mails:?}");
+    assert!(
+        guest_mails[0].contains("Content-Type: application/pdf"),
+        "the mail has no ticket: {guest_mails:?}"
+    );
     let texts = wait_for_texts(world, &number, "Paid: ", 2).await;
     assert!(
         texts.iter().any(|m| m.contains("Paid: A1 A2.") && m.contains(&text(&first, "reference"))),
@@ -63,10 +66,13 @@ pub async fn walk(world: Arc<World>) {
         .await
         .ok(200);
     let [before, after] = [&before, &after].map(|show| text(show, "starts_at_local")[..16].replace('T', " "));
+    let [old, new] = [&before, &after].map(|time| {
+        time.parse::<jiff::civil::DateTime>().unwrap().strftime("%A %-d %B %Y, %H:%M").to_string()
+    });
     for (address, count) in [(&own, 2), (&their, 1), (&guest, 1)] {
         for mail in wait_for_mails(world, address, RESCHEDULED, count).await {
             assert!(
-                mail.contains(&format!("(it was {before})")) && mail.contains(&format!("\n{after}\n")),
+                mail.contains(&format!("(it was {old})")) && mail.contains(&format!("\n{new}\n")),
                 "{mail}"
             );
             assert!(mail.contains("get a full refund, with all fees"), "{mail}");
@@ -151,7 +157,7 @@ async fn open_ticket_link(world: &World, mail: &str, reservation: &Value) {
 }
 
 /// Waits until at least `count` mails with this subject were sent to the address, and returns them, decoded.
-async fn wait_for_mails(world: &World, address: &str, subject: &str, count: usize) -> Vec<String> {
+pub async fn wait_for_mails(world: &World, address: &str, subject: &str, count: usize) -> Vec<String> {
     wait_until(&format!("{count} × “{subject}” to {address}"), NOTICE_DEADLINE, async || {
         Some(mails_to(world, address, subject)).filter(|mails| mails.len() >= count)
     })

@@ -22,7 +22,7 @@ pub struct Update {
     /// resume after this position when the stream breaks
     #[prost(int64, tag = "1")]
     pub position: i64,
-    #[prost(oneof = "update::Update", tags = "2, 3, 4, 5, 6, 7, 8")]
+    #[prost(oneof = "update::Update", tags = "2, 3, 4, 5, 6, 7, 8, 9")]
     pub update: ::core::option::Option<update::Update>,
 }
 /// Nested message and enum types in `Update`.
@@ -44,6 +44,9 @@ pub mod update {
         MonthKeys(super::MonthKeys),
         #[prost(message, tag = "8")]
         Companies(super::CompanySet),
+        /// with the companies; from platform version 3
+        #[prost(message, tag = "9")]
+        Shop(super::Shop),
     }
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
@@ -228,6 +231,21 @@ pub struct Company {
     pub tax_number: ::core::option::Option<::prost::alloc::string::String>,
     #[prost(string, optional, tag = "6")]
     pub contact_email: ::core::option::Option<::prost::alloc::string::String>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Shop {
+    /// JSON of `common::brand::Brand`
+    #[prost(string, tag = "1")]
+    pub brand: ::prost::alloc::string::String,
+    /// a PNG file
+    #[prost(bytes = "bytes", optional, tag = "2")]
+    pub logo: ::core::option::Option<::prost::bytes::Bytes>,
+    #[prost(string, optional, tag = "3")]
+    pub terms: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(string, optional, tag = "4")]
+    pub privacy: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(string, optional, tag = "5")]
+    pub imprint: ::core::option::Option<::prost::alloc::string::String>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct AnnounceRequest {

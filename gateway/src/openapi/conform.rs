@@ -100,7 +100,12 @@ fn prefer_form(content: &mut Value) {
 fn describe_other_formats(content: &mut Value) {
     for (kind, media) in entries(content) {
         let schema = match kind.as_str() {
-            "image/jpeg" | "image/png" | "image/webp" | "application/pdf" | "application/octet-stream" => {
+            "image/jpeg"
+            | "image/png"
+            | "image/webp"
+            | "application/pdf"
+            | "application/vnd.apple.pkpass"
+            | "application/octet-stream" => {
                 json!({"type": "string", "format": "binary"})
             }
             "text/event-stream" if media["schema"]["type"] != "string" => json!({

@@ -43,7 +43,9 @@ fn add_to_contents(
                 media["examples"] = problems(codes, status, description)
             }
             ("text/event-stream", _) => media["example"] = "id: 1.7\ndata: {}\n\n".into(),
-            _ if kind.starts_with("image/") || kind == "application/pdf" => media["example"] = "".into(),
+            _ if kind.starts_with("image/") || kind == "application/pdf" || kind.ends_with("pkpass") => {
+                media["example"] = "".into()
+            }
             _ => {
                 let mut generator = Generator { schemas, open: Vec::new() };
                 media["example"] = generator.value(&media["schema"].clone(), "").unwrap_or(Value::Null);

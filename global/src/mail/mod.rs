@@ -5,10 +5,14 @@
 //! and before the outbox records it, the same mail is sent again, with the same id and the same token.
 
 pub mod failure;
+mod frame;
+pub mod letter;
 pub mod outbox;
 mod reply;
+mod rich;
 pub mod sender;
 mod smtp;
+mod studio;
 pub mod texts;
 pub mod tickets;
 pub mod tokens;
@@ -51,7 +55,7 @@ impl Default for MailConfig {
 
 impl MailConfig {
     /// `from`, with the ASCII form of an international domain, which `EHLO` and servers without SMTPUTF8 need.
-    fn sender(&self) -> Option<Mailbox> {
+    pub(crate) fn sender(&self) -> Option<Mailbox> {
         let Mailbox { name, email } = self.from.parse().ok()?;
         Some(Mailbox::new(name, common::email::canonical(email.as_ref()).parse().ok()?))
     }

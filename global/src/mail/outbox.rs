@@ -30,12 +30,15 @@ pub enum Kind {
     PhoneCode,
     /// A cinema's return to a distributor.
     DistributorReturn,
+    /// See [`super::letter`].
+    Letter,
     /// A notice about an order.
     Notice(notices::Kind),
 }
 
 impl Kind {
-    pub const ALL: [Self; 20] = [
+    pub const ALL: [Self; 22] = [
+        Self::Letter,
         Self::Verify,
         Self::Reset,
         Self::PasswordChanged,
@@ -55,6 +58,7 @@ impl Kind {
         Self::Notice(notices::Kind::OrderRefunded),
         Self::Notice(notices::Kind::RefundOwed),
         Self::Notice(notices::Kind::SeatsKept),
+        Self::Notice(notices::Kind::SeatsOffered),
         Self::Notice(notices::Kind::SeatsReleased),
     ];
 
@@ -69,6 +73,7 @@ impl Kind {
             Self::Invitation => "invitation",
             Self::PhoneCode => "phone_code",
             Self::DistributorReturn => "distributor_return",
+            Self::Letter => "letter",
             Self::Notice(kind) => kind.as_str(),
         }
     }
@@ -84,6 +89,7 @@ impl Kind {
             | Self::Invitation
             | Self::PhoneCode
             | Self::DistributorReturn
+            | Self::Letter
             | Self::Notice(_) => None,
         }
     }
@@ -220,7 +226,7 @@ pub struct NoticeRow<'a> {
     pub reservation: Option<ReservationId>,
     /// The account that placed an order without a price, until the limits have counted the mail.
     pub free_order_by: Option<UserId>,
-    /// The tickets to attach ([`super::tickets::stored`]).
+    /// The JSON of a [`super::tickets::Enclosure`].
     pub tickets: Option<String>,
 }
 
@@ -318,5 +324,6 @@ pub async fn delete_user(db: &impl GenericClient, user: UserId, address: Option<
 }
 
 pub async fn purge(db: &impl GenericClient) -> Result<u64> {
+    db::run(db, "DELETE FROM mail_posters WHERE used_at < now() - interval '30 days'", &[]).await?;
     db::run(db, "DELETE FROM mail_outbox WHERE done_at < now() - interval '7 days'", &[]).await
 }

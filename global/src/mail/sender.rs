@@ -13,10 +13,12 @@ use jiff::SignedDuration;
 use tokio_util::sync::CancellationToken;
 
 use super::failure::SendError;
+use super::frame::Frames;
+use super::letter::{self, Letter};
 use super::outbox::{self, Channel, Claimed, Kind, Outcome};
 use super::texts::{Text, compose};
-use super::transport::{Transport, message};
-use super::{tickets, tokens};
+use super::transport::{Transport, message_about};
+use super::{rich, tokens};
 use crate::accounts::guests;
 use crate::accounts::store::{self, NoticeRecipient};
 use crate::app::App;
@@ -24,7 +26,7 @@ use crate::companies::invitations;
 use crate::fault::Result;
 use crate::message_limits;
 use crate::metrics::METRICS;
-use crate::notices::{of_kind, returns};
+use crate::notices::{of_kind, returns, tickets_link};
 
 /// The pauses between the attempts of one message.
 const RETRIES: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(600));
@@ -96,12 +98,20 @@ impl Outbox for Sender {
         let users: Vec<_> = batch.iter().filter(is_notice).filter_map(|claimed| claimed.user).collect();
         let recipients = store::notice_recipients(&app.db().await?, &users).await?;
         let (started, mut unsent) = (Instant::now(), batch.iter());
-        let (mut finished, mut stopped_by) = (Vec::new(), None);
+        let (mut finished, mut stopped_by, mut frames) = (Vec::new(), None, Frames::default());
         while stopped_by.is_none()
             && started.elapsed() < BATCH_TIME
             && let Some(claimed) = unsent.next()
         {
-            match send(app, transport, claimed, claimed.user.and_then(|user| recipients.get(&user))).await {
+            match send(
+                app,
+                transport,
+                &mut frames,
+                claimed,
+                claimed.user.and_then(|user| recipients.get(&user)),
+            )
+            .await
+            {
                 Ok(Some(outcome)) => finished.push((claimed.id, outcome)),
                 failed => stopped_by = Some(failed),
             }
@@ -139,11 +149,12 @@ impl Outbox for Sender {
 async fn send(
     app: &App,
     transport: &Transport,
+    frames: &mut Frames,
     claimed: &Claimed,
     recipient: Option<&NoticeRecipient>,
 ) -> Result<Option<Outcome>> {
     let (id, label) = (claimed.id, claimed.kind.map_or("unknown", Kind::as_str));
-    let attempted = attempt(app, transport, claimed, recipient).await?;
+    let attempted = attempt(app, transport, frames, claimed, recipient).await?;
     if matches!(attempted, Err(SendError::SenderRefused(_))) {
         METRICS.sender_refusals.with_label_values(&["mail"]).inc();
     }
@@ -171,8 +182,10 @@ async fn send(
 
 /// Mails about accounts expire whatever delayed them: a late one would alarm its reader, who can request another.
 fn gives_up(kind: Option<Kind>, error: &SendError, age: SignedDuration) -> bool {
-    let must_arrive =
-        matches!(kind, None | Some(Kind::Notice(_) | Kind::DistributorReturn | Kind::GuestLinks));
+    let must_arrive = matches!(
+        kind,
+        None | Some(Kind::Notice(_) | Kind::DistributorReturn | Kind::GuestLinks | Kind::Letter)
+    );
     age > GIVE_UP_AFTER && (!must_arrive || matches!(error, SendError::Deferred(_)))
 }
 
@@ -190,18 +203,45 @@ pub fn pause_secs(attempts: u32) -> f64 {
 async fn attempt(
     app: &App,
     transport: &Transport,
+    frames: &mut Frames,
     claimed: &Claimed,
     recipient: Option<&NoticeRecipient>,
 ) -> Result<std::result::Result<Outcome, SendError>> {
     let Some(kind) = claimed.kind else {
         return Ok(Err(SendError::Temporary("this release does not know the kind".into())));
     };
-    if kind == Kind::DistributorReturn {
-        return Ok(match returns::message(app.config.mail.sender(), claimed) {
-            Ok(message) => transport.send(claimed.id, message).await.map(|()| Outcome::Sent),
-            Err(unsent) => Err(unsent),
-        });
-    }
+    let Some(from) = app.config.mail.sender() else {
+        return Ok(Err(SendError::SenderRefused("`mail.from` is invalid".into())));
+    };
+    let built = match kind {
+        Kind::DistributorReturn => returns::message(Some(from), claimed),
+        Kind::Letter => match letter::open(app, claimed.text.as_deref().unwrap_or_default()) {
+            Some(letter) => {
+                rich::message(app, frames, claimed, (from, claimed.address.clone()), letter).await?
+            }
+            None => Err(SendError::Temporary("the master key does not open it".into())),
+        },
+        _ => match write(app, kind, claimed, recipient).await? {
+            None => return Ok(Ok(Outcome::Dropped)),
+            Some((to, letter)) if kind == Kind::Invitation => {
+                message_about(claimed.id, &from, &to, (&letter.subject, &letter.body), Vec::new())
+            }
+            Some((to, letter)) => rich::message(app, frames, claimed, (from, to), letter).await?,
+        },
+    };
+    Ok(match built {
+        Ok(message) => transport.send(claimed.id, message).await.map(|()| Outcome::Sent),
+        Err(unsent) => Err(unsent),
+    })
+}
+
+/// The address and the text. `None` if there is no recipient any more.
+async fn write(
+    app: &App,
+    kind: Kind,
+    claimed: &Claimed,
+    recipient: Option<&NoticeRecipient>,
+) -> Result<Option<(String, Letter)>> {
     let mut token = String::new();
     let mut address = claimed.address.clone();
     let mut language = claimed.language.clone();
@@ -216,10 +256,10 @@ async fn attempt(
             },
         };
         let account = account.filter(|a| !a.deleted && !a.user.disabled);
-        let Some(user) = account.map(|a| a.user) else { return Ok(Ok(Outcome::Dropped)) };
+        let Some(user) = account.map(|a| a.user) else { return Ok(None) };
         let same = user.email.as_ref().is_some_and(|own| own.to_lowercase() == address.to_lowercase());
         if !same || (kind == Kind::Verify && user.email_verified) {
-            return Ok(Ok(Outcome::Dropped));
+            return Ok(None);
         }
         language = user.language;
         // The address as the account spells it, not as the request did.
@@ -227,7 +267,7 @@ async fn attempt(
         token = tokens::derive(&app.sealing, purpose, claimed.id);
         // Repeated requests within a minute result in one mail.
         if tokens::recently_sent(&tx, &token, purpose, user.id, &address).await? {
-            return Ok(Ok(Outcome::Dropped));
+            return Ok(None);
         }
         tokens::activate(&tx, &token, purpose, user.id, &address).await?;
         tx.commit().await?;
@@ -246,7 +286,7 @@ async fn attempt(
             }
             if let Some(orderer) = claimed.free_order_by {
                 if !message_limits::allows_free_order(app, &address, claimed.user, orderer).await? {
-                    return Ok(Ok(Outcome::Dropped));
+                    return Ok(None);
                 }
                 outbox::mark_counted(&app.db().await?, claimed.id).await?;
             }
@@ -257,7 +297,7 @@ async fn attempt(
             Some(Text { subject: &of_kind(texts, notice).subject, body })
         }
         (Kind::Invitation, _) => invitations::mail::compose(app, claimed.id).await?,
-        (Kind::GuestLinks, _) => guests::links::compose(app, claimed.id, &address).await?,
+        (Kind::GuestLinks, _) => guests::links::compose(app, claimed.id, &address, &mut language).await?,
         _ => {
             if let (None, Some(user)) = (kind.purpose(), claimed.user) {
                 language = store::language(&app.db().await?, user).await?;
@@ -266,16 +306,11 @@ async fn attempt(
         }
     };
     // Deleted and disabled accounts have no address here and get no mail.
-    let Some(text) = text.filter(|_| !address.is_empty()) else { return Ok(Ok(Outcome::Dropped)) };
-    let Some(from) = app.config.mail.sender() else {
-        return Ok(Err(SendError::SenderRefused("`mail.from` is invalid".into())));
-    };
-    let tickets = tickets::attachments(claimed.tickets.clone()).await;
-    let message = match tickets.and_then(|tickets| message(claimed.id, &from, &address, text, tickets)) {
-        Ok(message) => message,
-        Err(unsent) => return Ok(Err(unsent)),
-    };
-    Ok(transport.send(claimed.id, message).await.map(|()| Outcome::Sent))
+    let Some(Text { subject, body }) = text.filter(|_| !address.is_empty()) else { return Ok(None) };
+    // The platform's link follows all names, which could imitate it.
+    let start = claimed.reservation.map(|order| tickets_link(&app.config.mail.link_url, order));
+    let link = start.and_then(|start| body.lines().rfind(|line| line.starts_with(&start)).map(str::to_owned));
+    Ok(Some((address, Letter { subject: subject.to_owned(), body, language, link, ..Letter::default() })))
 }
 
 #[cfg(test)]

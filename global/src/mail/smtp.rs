@@ -90,6 +90,11 @@ impl Server {
         timeout(MAIL_TIMEOUT, self.transaction(message)).await.map_err(late)?
     }
 
+    /// Goes as far as a mail can without a recipient.
+    pub async fn try_sender(&self, from: &Address) -> Result<(), SendError> {
+        self.begin(from, from, &[]).await.map(Connection::close)
+    }
+
     /// Closes the connections that no mail has needed for a while, before the server does.
     pub fn close_idle(&self) {
         self.idle().extract_if(.., |idle| idle.used_at.elapsed() > MAX_IDLE).for_each(Connection::close);

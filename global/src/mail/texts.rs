@@ -42,7 +42,12 @@ pub fn compose(texts: &'static Texts, kind: Kind, token: &str, link_url: &str) -
             let mail = &texts.second_factor_changed;
             Text { subject: &mail.subject, body: mail.body.clone() }
         }
-        Kind::GuestLinks | Kind::Invitation | Kind::PhoneCode | Kind::DistributorReturn | Kind::Notice(_) => {
+        Kind::GuestLinks
+        | Kind::Invitation
+        | Kind::PhoneCode
+        | Kind::DistributorReturn
+        | Kind::Letter
+        | Kind::Notice(_) => {
             return None;
         }
     })

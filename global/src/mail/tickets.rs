@@ -1,37 +1,53 @@
-//! Tickets as attachments, for customers who have no account in which to open them.
+//! What the outbox stores beside the text of a notice, from which the sender draws the ticket.
 
-use common::proto::notices::Details;
-use lettre::message::header::ContentType;
-use lettre::message::{Attachment, SinglePart};
+use std::sync::Arc;
 
-use super::failure::SendError;
+use common::CompanyId;
+use common::proto::notices::Notice;
+use deadpool_postgres::GenericClient;
+use papers::picture::Cache;
+use papers::{Order, Picture};
+use serde::{Deserialize, Serialize};
 
-/// The most seats of an order.
-const MAX_TICKETS: usize = 100;
-const MAX_NAME_CHARS: usize = 32;
+use crate::app::App;
+use crate::db;
+use crate::fault::{Fault, Result};
 
-/// What the outbox stores: the seat and the token of each ticket. `None` if there are no tickets.
-pub fn stored(details: &Details) -> Option<String> {
-    let tickets: Vec<_> = details.tickets.iter().take(MAX_TICKETS).map(|t| (&t.seat, &t.token)).collect();
-    (!tickets.is_empty()).then(|| serde_json::json!(tickets).to_string())
+static POSTERS: Cache = Cache::new();
+
+#[derive(Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Enclosure {
+    pub company: Option<CompanyId>,
+    pub order: Option<Order>,
+    /// The digest of a row of `mail_posters`, or empty.
+    pub poster: String,
+    /// The beginning of the paragraph that the ticket replaces in HTML.
+    pub summary: String,
 }
 
-/// One image of a QR code for each stored ticket.
-pub async fn attachments(stored: Option<String>) -> Result<Vec<SinglePart>, SendError> {
-    let Some(stored) = stored else { return Ok(Vec::new()) };
-    let drawn = tokio::task::spawn_blocking(move || draw(&stored)).await;
-    let drawn = drawn.map_err(|error| SendError::Temporary(error.to_string()))?;
-    drawn.map_err(|error| SendError::Refused(format!("cannot draw its tickets: {error}")))
+/// Stores the posters that came with these notices.
+pub async fn keep_posters(db: &impl GenericClient, notices: &[Notice]) -> Result<()> {
+    let sql = "INSERT INTO mail_posters (digest, jpeg) VALUES ($1, $2)
+               ON CONFLICT (digest) DO UPDATE SET used_at = now() WHERE mail_posters.used_at < now() - interval '1 day'";
+    for notice in notices {
+        if let Some(ticket) = notice.details.as_ref().and_then(|details| details.ticket.as_ref())
+            && !ticket.poster.is_empty()
+        {
+            db::run(db, sql, &[&ticket.poster_digest, &&ticket.poster[..]]).await?;
+        }
+    }
+    Ok(())
 }
 
-fn draw(stored: &str) -> anyhow::Result<Vec<SinglePart>> {
-    let tickets: Vec<(String, String)> = serde_json::from_str(stored)?;
-    let attach = |(number, (seat, token)): (u32, &(String, String))| {
-        let seat = if common::places::is_anonymous(seat) { format!("ticket-{number}") } else { seat.clone() };
-        let name: String =
-            seat.chars().take(MAX_NAME_CHARS).map(|c| if c.is_alphanumeric() { c } else { '-' }).collect();
-        Ok(Attachment::new(format!("{name}.png"))
-            .body(common::qr::png(token)?, ContentType::parse("image/png")?))
+pub async fn poster(app: &App, digest: &str) -> Result<Option<Arc<Picture>>> {
+    if digest.is_empty() {
+        return Ok(None);
+    }
+    let stored = async {
+        let row =
+            db::row(&app.db().await?, "SELECT jpeg FROM mail_posters WHERE digest = $1", &[&digest]).await?;
+        Ok::<_, Fault>(row.and_then(|row| Picture::reduced(row.get(0))))
     };
-    (1..).zip(&tickets).map(attach).collect()
+    POSTERS.get(digest.as_bytes(), stored).await
 }

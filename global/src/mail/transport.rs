@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use anyhow::Context;
 use lettre::address::Envelope;
 use lettre::message::header::{ContentTransferEncoding, ContentType};
-use lettre::message::{Body, Mailbox, MultiPart, SinglePart};
+use lettre::message::{Body, Mailbox, MessageBuilder, MultiPart, SinglePart};
 use lettre::{Address, Message};
 use uuid::Uuid;
 
@@ -97,13 +97,49 @@ pub fn message_about(
     (subject, body): (&str, &str),
     attachments: Vec<SinglePart>,
 ) -> Result<Message, SendError> {
-    let ours = |e: &dyn std::fmt::Display| SendError::SenderRefused(format!("cannot build the mail: {e}"));
+    let (head, part) = (head(id, from, from.clone(), to, subject)?, text_part(body)?);
+    let message = if attachments.is_empty() {
+        head.singlepart(part)
+    } else {
+        head.multipart(
+            attachments.into_iter().fold(MultiPart::mixed().singlepart(part), MultiPart::singlepart),
+        )
+    };
+    message.map_err(|e| ours(&e))
+}
+
+fn ours(error: &dyn std::fmt::Display) -> SendError {
+    SendError::SenderRefused(format!("cannot build the mail: {error}"))
+}
+
+pub(super) fn message_id(id: Uuid, from: &Mailbox) -> String {
+    format!("{}@{}", id.simple(), from.email.domain())
+}
+
+/// The reader sees `author`. Bounces quote the mail with its links, so they go to `from`.
+pub(super) fn head(
+    id: Uuid,
+    from: &Mailbox,
+    author: Mailbox,
+    to: &str,
+    subject: &str,
+) -> Result<MessageBuilder, SendError> {
     // Outboxes of earlier releases contain addresses with international domains, which not every server accepts.
     let to: Address = common::email::canonical(to)
         .parse()
         .map_err(|_| SendError::Refused("the address is invalid".into()))?;
     let envelope = Envelope::new(Some(from.email.clone()), vec![to.clone()]).map_err(|e| ours(&e))?;
-    let to = Mailbox::new(None, to);
+    Ok(Message::builder()
+        .message_id(Some(format!("<{}>", message_id(id, from))))
+        .envelope(envelope)
+        .from(author)
+        .to(Mailbox::new(None, to))
+        .subject(subject.replace(char::is_control, " "))
+        // RFC 3834: prevents automatic replies such as holiday notices.
+        .header(AutoSubmitted))
+}
+
+pub(super) fn text_part(body: &str) -> Result<SinglePart, SendError> {
     let lines = body.replace('\n', "\r\n");
     let body = if lines.is_ascii() && lines.lines().all(|line| line.len() <= MAX_LINE_BYTES) {
         // Not encoded: an encoding would split the link over two lines, which not every mail client repairs.
@@ -113,23 +149,7 @@ pub fn message_about(
         Body::new_with_encoding(lines, ContentTransferEncoding::QuotedPrintable)
             .map_err(|_| ours(&"its text has no encoding"))?
     };
-    let part = SinglePart::builder().header(ContentType::TEXT_PLAIN).body(body);
-    let head = Message::builder()
-        .message_id(Some(format!("<{}@{}>", id.simple(), from.email.domain())))
-        .envelope(envelope)
-        .from(from.clone())
-        .to(to)
-        .subject(subject)
-        // RFC 3834: prevents automatic replies such as holiday notices.
-        .header(AutoSubmitted);
-    let message = if attachments.is_empty() {
-        head.singlepart(part)
-    } else {
-        head.multipart(
-            attachments.into_iter().fold(MultiPart::mixed().singlepart(part), MultiPart::singlepart),
-        )
-    };
-    message.map_err(|e| ours(&e))
+    Ok(SinglePart::builder().header(ContentType::TEXT_PLAIN).body(body))
 }
 
 #[derive(Clone)]

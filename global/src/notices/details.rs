@@ -2,17 +2,18 @@
 
 use common::proto::notices::{Details, Refund};
 
-use super::texts::{MAX_MAIL_LINE_CHARS, MAX_MAIL_SEATS, local_time, seats, truncate};
+use super::texts::{MAX_MAIL_LINE_CHARS, MAX_MAIL_SEATS, seats, truncate};
+use super::wording::Wording;
 use super::{Kind, ValidNotice};
-use crate::language::{Texts, fill, tag_of};
+use crate::language::{fill, tag_of};
 
 /// The most lines of food and drink, and of refunds.
 const MAX_LINES: usize = 50;
 /// Enough for all attributes of a show, and for its note.
-const MAX_FACTS_CHARS: usize = 700;
+pub(super) const MAX_FACTS_CHARS: usize = 700;
 
 /// Each paragraph ends with an empty line.
-pub(super) fn paragraphs(texts: &Texts, valid: &ValidNotice<'_>) -> String {
+pub(super) fn paragraphs(texts: &Wording, valid: &ValidNotice<'_>) -> String {
     let paragraphs = match &valid.notice.details {
         Some(details) => {
             vec![
@@ -29,24 +30,29 @@ pub(super) fn paragraphs(texts: &Texts, valid: &ValidNotice<'_>) -> String {
 }
 
 /// The age rating, version and attributes, and the cinema's note.
-fn show(texts: &Texts, details: &Details) -> Vec<String> {
+fn show(texts: &Wording, details: &Details) -> Vec<String> {
     let lines = details.facts.iter().flat_map(|facts| [facts.line(tag_of(texts)), facts.note.clone()]);
-    lines.filter(|line| !line.is_empty()).map(|line| truncate(&line, MAX_FACTS_CHARS)).collect()
+    // A ticket has the first line.
+    lines
+        .skip(usize::from(details.ticket.is_some()))
+        .filter(|line| !line.is_empty())
+        .map(|line| truncate(&line, MAX_FACTS_CHARS))
+        .collect()
 }
 
-fn food(texts: &Texts, kind: Kind, details: &Details) -> Vec<String> {
+fn food(texts: &Wording, kind: Kind, details: &Details) -> Vec<String> {
     let words = &texts.details;
     let heading = if kind == Kind::OrderRefunded { &words.refunded_items } else { &words.items };
     let heading = (!details.items.is_empty()).then(|| heading.clone());
     heading.into_iter().chain(details.items.iter().take(MAX_LINES).map(|item| line(item))).collect()
 }
 
-fn money(texts: &Texts, valid: &ValidNotice<'_>, details: &Details) -> Vec<String> {
+fn money(texts: &Wording, valid: &ValidNotice<'_>, details: &Details) -> Vec<String> {
     let words = &texts.details;
     let amounts = [(&words.paid, &details.paid), (&words.fee, &details.fee)];
     let stated = amounts.into_iter().filter(|(_, amount)| !amount.is_empty());
     let mut lines: Vec<String> =
-        stated.map(|(text, amount)| fill(text, &[("amount", &line(amount))])).collect();
+        stated.map(|(text, amount)| fill(text, &[("amount", &texts.money(amount))])).collect();
     lines.extend(
         details.refunds.iter().take(MAX_LINES).map(|back| refund(texts, back, &valid.notice.reference)),
     );
@@ -57,7 +63,7 @@ fn money(texts: &Texts, valid: &ValidNotice<'_>, details: &Details) -> Vec<Strin
     lines
 }
 
-fn refund(texts: &Texts, refund: &Refund, own_reference: &str) -> String {
+fn refund(texts: &Wording, refund: &Refund, own_reference: &str) -> String {
     let ways = &texts.refunds;
     let text = match refund.way.as_str() {
         "card" => &ways.card,
@@ -70,10 +76,10 @@ fn refund(texts: &Texts, refund: &Refund, own_reference: &str) -> String {
         _ => &ways.original,
     };
     let reference = if refund.reference.is_empty() { own_reference } else { &refund.reference };
-    fill(text, &[("amount", &line(&refund.amount)), ("reference", &line(reference))])
+    fill(text, &[("amount", &texts.money(&refund.amount)), ("reference", &line(reference))])
 }
 
-fn tickets(texts: &Texts, kind: Kind, details: &Details) -> Vec<String> {
+fn tickets(texts: &Wording, kind: Kind, details: &Details) -> Vec<String> {
     let words = &texts.details;
     let lists = [(&words.void_seats, &details.void_seats), (&words.valid_seats, &details.valid_seats)];
     let named = lists.into_iter().filter(|(_, names)| !names.is_empty());
@@ -82,7 +88,7 @@ fn tickets(texts: &Texts, kind: Kind, details: &Details) -> Vec<String> {
     if !details.full_refund_until_local.is_empty() {
         lines.push(fill(
             if kind == Kind::HallChanged { &words.full_refund_after_move } else { &words.full_refund },
-            &[("time", &local_time(texts, &details.full_refund_until_local))],
+            &[("time", &texts.moment(&details.full_refund_until_local))],
         ));
     }
     lines

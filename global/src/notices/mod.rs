@@ -3,7 +3,7 @@
 //!
 //! Invariant: an event results in at most one mail and one text message. Both wait in the outbox
 //! (`mail/outbox.rs`), with their text, under ids derived from the event's id. The sender looks the recipient's
-//! address up, except that of a customer without an account. Such a customer's tickets wait there too. The
+//! address up, except that of a customer without an account. The content of the ticket waits there too. The
 //! texts contain neither secrets nor text typed by a customer.
 
 mod confirmation;
@@ -11,11 +11,15 @@ mod details;
 pub mod returns;
 pub mod server;
 mod texts;
+mod wording;
 
 use common::proto::notices::Notice;
 use common::{ReservationId, UserId, email};
 use jiff::{SignedDuration, Timestamp};
 use uuid::Uuid;
+
+use crate::language::Texts;
+use crate::mail::tickets::Enclosure;
 
 pub use texts::{of_kind, tickets_link};
 
@@ -36,11 +40,13 @@ pub enum Kind {
     RefundOwed,
     /// For payment at the counter.
     SeatsKept,
+    /// To a customer on the waiting list.
+    SeatsOffered,
     SeatsReleased,
 }
 
 impl Kind {
-    pub const ALL: [Self; 11] = [
+    pub const ALL: [Self; 12] = [
         Self::OrderConfirmed,
         Self::ShowCanceled,
         Self::ShowRescheduled,
@@ -51,6 +57,7 @@ impl Kind {
         Self::OrderRefunded,
         Self::RefundOwed,
         Self::SeatsKept,
+        Self::SeatsOffered,
         Self::SeatsReleased,
     ];
 
@@ -66,6 +73,7 @@ impl Kind {
             Self::OrderRefunded => "order_refunded",
             Self::RefundOwed => "refund_owed",
             Self::SeatsKept => "seats_kept",
+            Self::SeatsOffered => "seats_offered",
             Self::SeatsReleased => "seats_released",
         }
     }
@@ -87,6 +95,7 @@ struct ValidNotice<'a> {
     at: Timestamp,
     reservation: Option<ReservationId>,
     notice: &'a Notice,
+    order: Option<papers::Order>,
 }
 
 impl<'a> ValidNotice<'a> {
@@ -104,7 +113,23 @@ impl<'a> ValidNotice<'a> {
             at: Timestamp::from_microsecond(notice.at_micros).ok()?,
             reservation: notice.reservation_id.parse().ok(),
             notice,
+            order: notice.details.as_ref().and_then(|details| {
+                let ticket = details.ticket.as_ref()?;
+                Some(papers::Order { code: ticket.code.clone(), ..serde_json::from_str(&ticket.order).ok()? })
+            }),
         })
+    }
+
+    /// What the outbox stores beside the text of the mail.
+    fn enclosure(&self, texts: &'static Texts) -> Option<String> {
+        let details = self.notice.details.as_ref()?;
+        let enclosure = Enclosure {
+            company: details.shop.as_ref().and_then(|shop| shop.company_id.parse().ok()),
+            order: self.order.clone(),
+            poster: details.ticket.as_ref().map(|ticket| ticket.poster_digest.clone()).unwrap_or_default(),
+            summary: texts::summary(texts, self.notice),
+        };
+        serde_json::to_string(&enclosure).ok()
     }
 
     fn is_recent(&self) -> bool {

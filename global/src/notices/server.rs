@@ -10,7 +10,7 @@ use common::proto::notices::{
 use http::StatusCode;
 use tonic::{Request, Response, Status};
 
-use super::{Recipient, ValidNotice, confirmation, returns, texts};
+use super::{Kind, Recipient, ValidNotice, confirmation, returns, texts};
 use crate::accounts::guests::adoption;
 use crate::accounts::store;
 use crate::app::App;
@@ -131,7 +131,8 @@ impl Server {
                 let text = texts::mail(texts_of_language, notice, &self.app.config.mail.link_url);
                 rows.push(NoticeRow {
                     id: notice.mail_id(),
-                    channel: Channel::Order,
+                    // An offer has a deadline, so it must not wait for the tickets of an on-sale.
+                    channel: if kind == Kind::SeatsOffered { Channel::Mail } else { Channel::Order },
                     kind,
                     user,
                     address,
@@ -139,12 +140,7 @@ impl Server {
                     text,
                     reservation: notice.reservation,
                     free_order_by,
-                    tickets: notice
-                        .notice
-                        .details
-                        .as_ref()
-                        .filter(|_| user.is_none())
-                        .and_then(tickets::stored),
+                    tickets: notice.enclosure(texts_of_language),
                 });
             }
             if self.sms_enabled && wants_messages {
@@ -165,9 +161,13 @@ impl Server {
                 });
             }
         }
+        tickets::keep_posters(&db, notices).await?;
         if outbox::enqueue_notices(&db, &rows).await? > 0 {
             self.app.order_mail_sender.wake();
             self.app.sms_sender.wake();
+            if rows.iter().any(|row| row.channel == Channel::Mail) {
+                self.app.mail_sender.wake();
+            }
         }
         Ok(deferred.iter().map(|valid| valid.notice.id.clone()).collect())
     }

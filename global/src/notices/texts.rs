@@ -3,8 +3,8 @@
 
 use common::places::{is_anonymous, is_wheelchair_place};
 use common::proto::notices::Notice;
-use jiff::civil::DateTime;
 
+use super::wording::Wording;
 use super::{Kind, ValidNotice, details};
 use crate::language::{self, Texts, fill};
 
@@ -27,16 +27,18 @@ pub fn of_kind(texts: &'static Texts, kind: Kind) -> &'static language::Notice {
         Kind::OrderRefunded => &texts.order_refunded,
         Kind::RefundOwed => &texts.refund_owed,
         Kind::SeatsKept => &texts.seats_kept,
+        Kind::SeatsOffered => &texts.seats_offered,
         Kind::SeatsReleased => &texts.seats_released,
     }
 }
 
 pub fn message(texts: &'static Texts, valid: &ValidNotice<'_>) -> String {
     let notice = valid.notice;
+    let texts = &Wording { texts, formats: None };
     let name = |text: &str| truncate(text, MAX_NAME_CHARS);
     let values = [
         ("title", name(&notice.title)),
-        ("time", local_time(texts, &notice.starts_at_local)),
+        ("time", texts.moment(&notice.starts_at_local)),
         ("cinema", name(&notice.cinema)),
         ("hall", name(hall(notice))),
         ("seats", seats(texts, &notice.seats, MAX_SEATS)),
@@ -45,24 +47,23 @@ pub fn message(texts: &'static Texts, valid: &ValidNotice<'_>) -> String {
         ("reference", name(&notice.reference)),
         ("deadline", deadline(texts, notice)),
     ];
-    fill_all(&of_kind(texts, valid.kind).message, &values)
+    fill_all(&of_kind(texts.texts, valid.kind).message, &values)
 }
 
 /// The body of a mail. `link_url` is the base URL of the customers' pages, or empty.
 pub fn mail(texts: &'static Texts, valid: &ValidNotice<'_>, link_url: &str) -> String {
     let notice = valid.notice;
+    let texts = &Wording::of(texts, notice);
     let line = |text: &str| truncate(text, MAX_MAIL_LINE_CHARS);
     let reference = line(&notice.reference);
     let total = match notice.total.as_str() {
         "" => String::new(),
-        total => fill(&texts.parts.total, &[("amount", &line(total))]),
+        total => fill(&texts.parts.total, &[("amount", &texts.money(total))]),
     };
     let tickets = match (link_url.trim_end_matches('/'), valid.reservation, valid.user()) {
         // Without an account there is no page with the tickets.
         (_, _, None) => {
-            let with_tickets = notice.details.as_ref().filter(|details| !details.tickets.is_empty());
-            let attached =
-                with_tickets.map(|d| fill(&texts.parts.tickets_attached, &[("hall", &line(&d.hall))]));
+            let attached = valid.order.as_ref().map(|_| texts.parts.tickets_attached.clone());
             let at_cinema = fill(&texts.parts.tickets_at_cinema, &[("reference", &reference)]);
             attached.into_iter().chain([at_cinema]).collect::<Vec<_>>().join("\n\n")
         }
@@ -74,8 +75,8 @@ pub fn mail(texts: &'static Texts, valid: &ValidNotice<'_>, link_url: &str) -> S
     };
     let values = [
         ("title", line(&notice.title)),
-        ("time", local_time(texts, &notice.starts_at_local)),
-        ("cinema", line(&notice.cinema)),
+        ("time", texts.moment(&notice.starts_at_local)),
+        ("cinema", place(texts, valid)),
         ("hall", line(hall(notice))),
         ("seats", seats(texts, &notice.seats, MAX_MAIL_SEATS)),
         ("old_seats", seats(texts, &notice.was_seats, MAX_MAIL_SEATS)),
@@ -85,19 +86,48 @@ pub fn mail(texts: &'static Texts, valid: &ValidNotice<'_>, link_url: &str) -> S
         ("tickets", tickets),
         ("deadline", deadline(texts, notice)),
         ("page", page(texts, valid, link_url)),
-        ("total", total),
+        ("total", food(texts, valid) + total.as_str()),
         ("old_show", old_show(texts, notice)),
         ("details", details::paragraphs(texts, valid)),
     ];
-    fill_all(&of_kind(texts, valid.kind).body, &values)
+    fill_all(&of_kind(texts.texts, valid.kind).body, &values)
 }
 
-fn deadline(texts: &Texts, notice: &Notice) -> String {
-    notice.details.as_ref().map(|details| local_time(texts, &details.pay_by_local)).unwrap_or_default()
+/// How the paragraph with the show and the seats begins in every language.
+pub fn summary(texts: &'static Texts, notice: &Notice) -> String {
+    let time = Wording::of(texts, notice).moment(&notice.starts_at_local);
+    format!("{}\n{time}\n", truncate(&notice.title, MAX_MAIL_LINE_CHARS))
+}
+
+/// The cinema. With a ticket also what that shows in HTML: the address, the version and the hall.
+fn place(texts: &Wording, valid: &ValidNotice<'_>) -> String {
+    let mut lines = vec![valid.notice.cinema.clone()];
+    if let Some((order, formats)) = valid.order.as_ref().zip(texts.formats) {
+        lines.insert(0, order.facts.line(formats.language()));
+        lines.push(order.address.clone());
+        lines.extend(
+            (valid.kind != Kind::HallChanged).then(|| format!("{}: {}", formats.words.hall, order.hall)),
+        );
+    }
+    let stated = lines.iter().filter(|line| !line.is_empty());
+    stated.map(|line| truncate(line, details::MAX_FACTS_CHARS)).collect::<Vec<_>>().join("\n")
+}
+
+fn food(texts: &Wording, valid: &ValidNotice<'_>) -> String {
+    match valid.order.as_ref().filter(|order| !order.food.is_empty()).zip(texts.formats) {
+        Some((order, formats)) => {
+            format!("\n{}: {}", formats.words.food, truncate(&order.food_line(), details::MAX_FACTS_CHARS))
+        }
+        None => String::new(),
+    }
+}
+
+fn deadline(texts: &Wording, notice: &Notice) -> String {
+    notice.details.as_ref().map(|details| texts.moment(&details.pay_by_local)).unwrap_or_default()
 }
 
 /// The paragraph with the link to an unpaid reservation, if its customer can open one.
-fn page(texts: &Texts, valid: &ValidNotice<'_>, link_url: &str) -> String {
+fn page(texts: &Wording, valid: &ValidNotice<'_>, link_url: &str) -> String {
     let linked = valid.reservation.filter(|_| valid.user().is_some() && !link_url.is_empty());
     let paragraph = |id| fill(&texts.parts.reservation_link, &[("link", &tickets_link(link_url, id))]);
     linked.map(paragraph).unwrap_or_default()
@@ -108,9 +138,9 @@ fn hall(notice: &Notice) -> &str {
 }
 
 /// The film and the time of the tickets that were given back in an exchange, if they are known.
-fn old_show(texts: &Texts, notice: &Notice) -> String {
+fn old_show(texts: &Wording, notice: &Notice) -> String {
     let title = notice.details.as_ref().map(|details| truncate(&details.was_title, MAX_MAIL_LINE_CHARS));
-    let time = local_time(texts, &notice.was_starts_at_local);
+    let time = texts.moment(&notice.was_starts_at_local);
     let known = title.filter(|title| !title.is_empty());
     known.map(|title| fill(&texts.parts.old_show, &[("title", &title), ("time", &time)])).unwrap_or_default()
 }
@@ -134,24 +164,15 @@ pub(super) fn truncate(text: &str, longest: usize) -> String {
     }
 }
 
-/// The local time of the cinema, such as `2027-03-01 20:15`, in the language's format.
-pub(super) fn local_time(texts: &Texts, local: &str) -> String {
-    let minutes: String = local.chars().take(16).collect();
-    match minutes.parse::<DateTime>() {
-        Ok(time) => time.strftime(&texts.time).to_string(),
-        Err(_) => minutes.chars().map(|c| if c == 'T' || c.is_control() { ' ' } else { c }).collect(),
-    }
-}
-
 /// The previous time in this template, if it is known.
-fn previous_time(texts: &Texts, notice: &Notice, template: &str) -> String {
+fn previous_time(texts: &Wording, notice: &Notice, template: &str) -> String {
     match notice.was_starts_at_local.as_str() {
         "" => String::new(),
-        local => fill(template, &[("time", &local_time(texts, local))]),
+        local => fill(template, &[("time", &texts.moment(local))]),
     }
 }
 
-pub(super) fn seats(texts: &Texts, names: &[String], most: usize) -> String {
+pub(super) fn seats(texts: &Wording, names: &[String], most: usize) -> String {
     if names.iter().all(|name| is_anonymous(name)) {
         let wheelchairs = names.iter().filter(|name| is_wheelchair_place(name)).count();
         let counts =
@@ -258,12 +279,18 @@ mod tests {
             assert_eq!(text.contains(&link), !is_loss, "{text}");
             assert_eq!(
                 text.contains("2027-02-28 18:00"),
-                matches!(kind, Kind::ShowRescheduled | Kind::HallChanged | Kind::SeatsKept),
+                matches!(
+                    kind,
+                    Kind::ShowRescheduled | Kind::HallChanged | Kind::SeatsKept | Kind::SeatsOffered
+                ),
                 "{text}"
             );
             assert_eq!(
                 text.contains("\nTotal: 21.90 EUR\n"),
-                matches!(kind, Kind::OrderConfirmed | Kind::TicketsExchanged | Kind::SeatsKept),
+                matches!(
+                    kind,
+                    Kind::OrderConfirmed | Kind::TicketsExchanged | Kind::SeatsKept | Kind::SeatsOffered
+                ),
                 "{text}"
             );
             assert_eq!(
@@ -385,8 +412,8 @@ mod tests {
             text.contains("cancel until 2027-03-01 20:15 and get a full refund, with all fees"),
             "{text}"
         );
-        let details =
-            Some(Details { hall: "Blue".into(), tickets: vec![Ticket::default()], ..Details::default() });
+        let ticket = Some(Ticket { order: r#"{"hall": "Blue"}"#.into(), ..Ticket::default() });
+        let details = Some(Details { ticket, shop: Some(Default::default()), ..Details::default() });
         let (user_id, address) = (String::new(), "ada@example.org".into());
         let guest = Notice { user_id, address, details, ..notice(Kind::OrderConfirmed) };
         let text = mail(english(), &ValidNotice::parse(&guest).unwrap(), "");

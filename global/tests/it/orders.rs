@@ -157,9 +157,9 @@ async fn each_event_of_an_order_results_in_one_mail_to_its_customer() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_customer_without_an_account_gets_the_tickets_as_attachments() {
     let stage = stage(into_folder).await;
-    let ticket =
-        |seat: &str| Ticket { seat: seat.into(), token: format!("token of {seat}"), ..Ticket::default() };
-    let details = Some(Details { tickets: vec![ticket("A1"), ticket("Box \"2\"/3")], ..Details::default() });
+    let order = json!({"reference": "GUEST234", "starts_at_local": "2027-03-01T20:15:00+01:00"}).to_string();
+    let ticket = Some(Ticket { order, code: "GROUP".into(), ..Ticket::default() });
+    let details = Some(Details { ticket, ..Details::default() });
     let address = "guest@marquee.example";
     let sale = Notice { address: address.into(), details, ..notice("", "order_confirmed", "GUEST234") };
     stage.send_notices("eu", &[sale]).await;
@@ -167,12 +167,11 @@ async fn a_customer_without_an_account_gets_the_tickets_as_attachments() {
     let [mail] = &stage.to(address)[..] else { panic!("not one mail") };
     let whole = mails(stage.folder.path()).concat().replace('\n', "");
     assert!(mail.contains("Your tickets are attached"), "{mail}");
-    for (name, token) in [("A1.png", "token of A1"), ("Box--2--3.png", "token of Box \"2\"/3")] {
-        let image = data_encoding::BASE64.encode(&common::qr::png(token).unwrap());
-        assert!(
-            whole.contains(&format!("filename=\"{name}\"")) && whole.contains(&image),
-            "{name} in {mail}"
-        );
+    let image = papers::picture::code_png(&common::qr::modules("GROUP").unwrap()).unwrap();
+    for part in
+        ["filename=\"GUEST234.pdf\"", "filename=\"GUEST234.ics\"", &data_encoding::BASE64.encode(&image)]
+    {
+        assert!(whole.contains(part), "{part} in {mail}");
     }
     assert!(stage.sql("SELECT FROM mail_outbox WHERE tickets IS NOT NULL").await.is_empty());
 }

@@ -66,3 +66,4 @@ prometheusRule:
   scope: release
 dashboard:
   enabled: true
+wallet: { appleSecret: apple-wallet, googleSecret: google-wallet }

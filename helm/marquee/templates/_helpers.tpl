@@ -122,6 +122,14 @@ helm.sh/chart: {{ printf "%s-%s" (index . 0).Chart.Name (index . 0).Chart.Versio
 {{ include "marquee.secretEnv" (list "MARQUEE_REDIS_URL" ($values.redis.existingSecret | default (printf "%s-redis" $full)) $values.redis.key) }}
 {{- end }}
 {{- if eq $component "regional" }}
+{{- with ($values.wallet).appleSecret }}
+{{ include "marquee.secretEnv" (list "MARQUEE_WALLET__APPLE_PEM" . "pem") }}
+{{- end }}
+{{- with ($values.wallet).googleSecret }}
+{{ include "marquee.secretEnv" (list "MARQUEE_WALLET__GOOGLE_ISSUER_ID" . "issuer-id") }}
+{{ include "marquee.secretEnv" (list "MARQUEE_WALLET__GOOGLE_ACCOUNT" . "account") }}
+{{ include "marquee.secretEnv" (list "MARQUEE_WALLET__GOOGLE_PEM" . "pem") }}
+{{- end }}
 {{- range $name, $account := $values.payments.stripeAccounts }}
 {{- $prefix := printf "MARQUEE_PAYMENTS__STRIPE__ACCOUNTS__%s__" (upper $name) }}
 {{ include "marquee.secretEnv" (list (print $prefix "SECRET_KEY") $account.existingSecret "secret-key") }}

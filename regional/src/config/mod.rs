@@ -1,6 +1,7 @@
 //! The configuration of a regional process.
 
 pub mod stripe;
+pub mod wallet;
 
 use std::collections::{BTreeMap, HashSet};
 
@@ -49,6 +50,9 @@ pub struct Config {
     pub payments: Payments,
     /// Whether notices for customers (mails and text messages) are sent to `global`.
     pub notices: bool,
+    /// False: mails that link to the ticket page have no code, PDF or calendar file.
+    pub tickets_in_mails: bool,
+    pub wallet: wallet::WalletConfig,
     pub log_format: LogFormat,
     pub otlp: Otlp,
 }
@@ -75,7 +79,8 @@ impl Replication {
     }
 }
 
-/// The payment provider: Stripe if it has an account, otherwise the test provider, which the other fields describe.
+/// The payment provider: Stripe if it has an account, otherwise the test provider, which the other fields describe. With
+/// neither, cinemas take no cards online.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Payments {
@@ -90,6 +95,11 @@ pub struct Payments {
 }
 
 impl Payments {
+    pub fn uses_test_provider(&self) -> bool {
+        let settings = [self.provider_url.as_str(), self.api_key.reveal(), self.webhook_secret.reveal()];
+        !self.stripe.is_enabled() && settings.iter().any(|setting| !setting.is_empty())
+    }
+
     /// The company of a cinema whose record names none: that of the account which lists the cinema, or the first.
     pub fn company_of(&self, cinema: CinemaId) -> CompanyId {
         let listing = self.stripe.accounts.values().find(|account| account.cinemas.contains(&cinema));
@@ -148,6 +158,8 @@ impl Default for Config {
             hold_secs: 600,
             payments: Payments::default(),
             notices: true,
+            tickets_in_mails: true,
+            wallet: wallet::WalletConfig::default(),
             log_format: LogFormat::default(),
             otlp: Otlp::default(),
         }
@@ -168,13 +180,14 @@ impl Checked for Config {
             p.push("`require_tls` needs `peer_tls`".into());
         }
         self.otlp.problems(p);
+        self.wallet.problems(p);
         self.peer_tls.problems(p, &[("replication.listen", &self.replication.listen)]);
         check::url(p, "http_url", &self.http_url);
         check::url_or_list(p, "global_grpc_url", &self.global_grpc_url, &self.global_grpc_urls);
         check::required(p, "postgres_url", self.postgres_url.reveal());
         if self.payments.stripe.is_enabled() {
             self.payments.stripe.problems(p);
-        } else {
+        } else if self.payments.uses_test_provider() {
             check::url(p, "payments.provider_url", &self.payments.provider_url);
             let mut cinemas = HashSet::new();
             if !self.payments.test_accounts.values().flatten().all(|cinema| cinemas.insert(*cinema)) {

@@ -2,7 +2,7 @@
 //! those of the shared catalogue, so a role for one company changes only the posters of that company's own films. The
 //! other regions serve copies from the region's journal.
 //!
-//! The service never decodes an image. It derives the media type from the first bytes and accepts only formats that
+//! An upload is not decoded. The service derives the media type from the first bytes and accepts only formats that
 //! cannot contain scripts. A poster's URL contains the digest of the image, so clients can cache it without a limit.
 
 use std::collections::HashMap;
@@ -92,6 +92,13 @@ pub async fn urls(
     let statement = client.prepare_cached(&sql).await.map_err(db_failed)?;
     let rows = client.query(&statement, &[&foreign_tag(app, region), &ids]).await.map_err(db_failed)?;
     Ok(rows.iter().map(|row| (MovieId(row.get("movie_id")), url(region, row.get("digest")))).collect())
+}
+
+/// The file of a film's poster in this region.
+pub async fn image(app: &App, region: &RegionName, movie: MovieId) -> Result<Option<Vec<u8>>, Problem> {
+    let sql = format!("SELECT image FROM {OF_REGION} p WHERE movie_id = $2");
+    let row = app.db().await?.query_opt(&sql, &[&foreign_tag(app, region), &movie.0]).await;
+    Ok(row.map_err(db_failed)?.map(|row| row.get(0)))
 }
 
 async fn own_url(app: &App, movie: MovieId) -> Result<Option<String>, Problem> {

@@ -5,13 +5,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use common::proto::notices::{Details, Ticket as TicketLine};
+use common::proto::notices::{Details, Shop, Ticket};
 use common::{PaymentId, ReservationId};
 use jiff::Timestamp;
 use show::exchange::TradeIn;
 use show::{
-    Cancellation, CommandRecord, Credit, Event, Handout, LineId, Reservation, Show, ShowStatus, Ticket,
-    TicketStatus, WithId,
+    Cancellation, CommandRecord, Credit, Event, Handout, LineId, Reservation, Show, ShowStatus, TicketStatus,
+    WithId,
 };
 use uuid::Uuid;
 
@@ -22,6 +22,7 @@ use crate::audit::event_id;
 use crate::projection_queue::PositionedRecord;
 use crate::reservations::view::ShowBrief;
 use crate::shows::view::local_text;
+use crate::tickets::content;
 
 const PURPOSE: &str = "marquee notice of a show's event";
 
@@ -36,7 +37,8 @@ fn of_record(show: &Show, record: &PositionedRecord, later: &[&PositionedRecord]
     let events = &record.group.events;
     let is_told_by_successor =
         |event| matches!(event, &Event::Exchanged { .. } | &Event::TransferReturned { .. });
-    if !record.causes_notices || events.iter().any(is_told_by_successor) {
+    // The only customers of a day buy gift cards, which have their own mails.
+    if !record.causes_notices || show.id().is_day() || events.iter().any(is_told_by_successor) {
         return Vec::new();
     }
     let mut reader = Reader { show, record, later, untold: Refunds::started_by(show, &record.group) };
@@ -51,6 +53,10 @@ fn of_record(show: &Show, record: &PositionedRecord, later: &[&PositionedRecord]
             reader.refunded(order, id, refunds)
         });
         notices.extend(refunded);
+    }
+    for notice in &mut notices {
+        let (cinema_id, country) = (show.plan.facts.cinema.to_string(), content::country(show).to_owned());
+        notice.details.shop = Some(Shop { cinema_id, country, ..Shop::default() });
     }
     notices
 }
@@ -103,8 +109,18 @@ impl<'a> Reader<'a> {
             Event::KeptForCounter { reservation, expires_at } => {
                 self.kept(show.reservations.get(reservation)?, *expires_at, id)
             }
+            Event::Reserved { reservation, expires_at, .. }
+                if show.waiting.offered(*reservation).is_some() =>
+            {
+                self.offered(show.reservations.get(reservation)?, *expires_at, id)
+            }
             Event::Extended { reservation, expires_at } if self.previous_start().is_some() => {
-                self.kept(show.reservations.get(reservation)?, *expires_at, id)
+                let order = show.reservations.get(reservation)?;
+                if order.pays_at_counter {
+                    self.kept(order, *expires_at, id)
+                } else {
+                    self.offered(order, *expires_at, id)
+                }
             }
             Event::ConfirmationRequested { reservation, .. } => {
                 let order = show.reservations.get(reservation)?;
@@ -211,10 +227,16 @@ impl<'a> Reader<'a> {
         Some(notice)
     }
 
+    /// The waiting list holds the seats until this time. Its addresses are confirmed, so these mails need no limit.
+    fn offered(&self, order: Order<'a>, until: Timestamp, id: Uuid) -> Option<Notice> {
+        Some(Notice { kind: super::SEATS_OFFERED, free_order_by: None, ..self.kept(order, until, id)? })
+    }
+
     /// The cinema has canceled unpaid seats, for which their customer would otherwise come in vain.
     fn released(&mut self, order: Order<'a>, seats: &[u32], id: Uuid) -> Option<Notice> {
         let by_customer = self.group().by.is_some() && self.group().by == order.customer;
-        if !order.pays_at_counter || by_customer {
+        let was_told = order.pays_at_counter || self.show.waiting.offered(order.id).is_some();
+        if !was_told || by_customer {
             return None;
         }
         let mut notice =
@@ -303,21 +325,22 @@ impl<'a> Reader<'a> {
         derived.collect()
     }
 
-    /// A person without an account has no page with the valid tickets, so this notice contains them.
+    /// A notice with the content of the ticket, which `global` draws.
     fn with_tickets(&self, order: Order<'a>, kind: &'static str, id: Uuid) -> Option<Notice> {
         let then = self.then(order);
         let mut notice = self.notice(&then, kind, id, self.names(then.valid_seats()))?;
         notice.details.facts =
             Some(ShowBrief::of(self.show).facts()).filter(|facts| *facts != Default::default());
-        if order.customer.is_none() {
-            let line = |ticket: WithId<'_, Ticket>| TicketLine {
-                id: ticket.id.to_string(),
-                seat: self.show.plan.place(ticket.seat).name.to_owned(),
-                token: String::new(),
-            };
-            notice.details.tickets = order.tickets().filter(|ticket| is_valid(ticket)).map(line).collect();
-            notice.details.hall.clone_from(&self.show.plan.facts.hall_name);
-        }
+        let facts = &self.show.plan.facts;
+        let mut content = content::order(self.show, order, then.valid_seats(), &then.receipts);
+        (content.sequence, content.changed_at) = (self.record.seq, self.group().at);
+        notice.details.hall.clone_from(&facts.hall_name);
+        notice.details.ticket = Some(Ticket {
+            order: serde_json::to_string(&content).expect("plain data"),
+            movie_id: facts.movie.to_string(),
+            home: facts.home.to_string(),
+            ..Ticket::default()
+        });
         Some(notice)
     }
 
@@ -410,10 +433,6 @@ impl<'a> Reader<'a> {
 
 fn item_text(label: &str, quantity: u32) -> String {
     format!("{quantity} x {label}")
-}
-
-fn is_valid(ticket: &Ticket) -> bool {
-    matches!(ticket.status, TicketStatus::Valid | TicketStatus::Admitted)
 }
 
 /// The date and the time of a local time, without its offset.

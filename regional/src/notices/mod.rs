@@ -7,6 +7,7 @@
 //! replicates the journal, under an id derived from the event's position. The address of a person without an account
 //! stays encrypted until the notice is sent.
 
+mod enclosures;
 mod events;
 mod money;
 mod outbox;
@@ -43,9 +44,11 @@ const ORDER_CANCELED: &str = "order_canceled";
 const ORDER_REFUNDED: &str = "order_refunded";
 const REFUND_OWED: &str = "refund_owed";
 const SEATS_KEPT: &str = "seats_kept";
+const SEATS_OFFERED: &str = "seats_offered";
 const SEATS_RELEASED: &str = "seats_released";
 /// The kinds that need platform version 3, like [`Notice::details`].
-const DETAILED_KINDS: [&str; 5] = [ORDER_CANCELED, ORDER_REFUNDED, REFUND_OWED, SEATS_KEPT, SEATS_RELEASED];
+const DETAILED_KINDS: [&str; 6] =
+    [ORDER_CANCELED, ORDER_REFUNDED, REFUND_OWED, SEATS_KEPT, SEATS_OFFERED, SEATS_RELEASED];
 
 /// The recipient of a notice.
 #[derive(Clone, Debug, PartialEq)]
@@ -79,6 +82,6 @@ pub struct Notice {
     pub free_order_by: Option<UserId>,
     /// The `traceparent` that the journal stores with the event.
     pub trace: Option<String>,
-    /// Its tickets get their tokens when the notice is sent.
+    /// `enclosures` completes them when the notice is sent.
     pub details: Details,
 }

@@ -7,6 +7,8 @@ use common::{RefundId, ReservationId};
 use show::exchange::Source;
 use show::{CommandRecord, Event, Method, Show};
 
+pub(super) use crate::tickets::content::amount as text;
+
 /// How money reaches the customer. `notices.proto` explains the names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Way {
@@ -98,11 +100,6 @@ impl Refunds {
         });
         told.collect()
     }
-}
-
-/// Such as `12.50 EUR`.
-pub(super) fn text(show: &Show, amount: i64) -> String {
-    format!("{} {}", show.plan.money(amount).decimal(), show.plan.facts.currency)
 }
 
 /// Empty unless the amount is positive.

@@ -13,9 +13,9 @@ use tokio_postgres::Row;
 use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 
+use super::enclosures::Enclosures;
 use super::outbox;
 use crate::app::App;
-use crate::tickets::TicketKeys;
 
 const ANSWERED_WITHIN: Duration = Duration::from_secs(5);
 const AT_ONCE: i64 = 200;
@@ -52,8 +52,12 @@ impl Outbox for Sender {
     async fn deliver(&mut self, rows: Vec<Row>) -> anyhow::Result<Next> {
         let app = &self.app;
         let (mut notices, mut ids, mut bytes) = (Vec::new(), Vec::<Uuid>::new(), 0);
+        let mut enclosures = Enclosures::default();
         for row in &rows {
-            let notice = read(app, row)?;
+            let mut notice = read(app, row)?;
+            if let Some(notice) = &mut notice {
+                enclosures.add_to(app, notice).await?;
+            }
             bytes += notice.as_ref().map_or(0, Message::encoded_len);
             notices.extend(notice);
             ids.push(row.get("id"));
@@ -102,10 +106,7 @@ fn read(app: &App, row: &Row) -> anyhow::Result<Option<Notice>> {
             }
         }
     };
-    let mut details = row.get::<_, Option<&[u8]>>("details").map(Details::decode).transpose()?;
-    for ticket in details.iter_mut().flat_map(|details| &mut details.tickets) {
-        ticket.token = app.state::<TicketKeys>().token(ticket.id.parse()?, &ticket.seat);
-    }
+    let details = row.get::<_, Option<&[u8]>>("details").map(Details::decode).transpose()?;
     Ok(Some(Notice {
         id: row.get::<_, Uuid>("id").to_string(),
         at_micros: row.get::<_, Timestamp>("at").as_microsecond(),

@@ -11,7 +11,7 @@ pub(super) struct OrderThen<'a> {
     show: &'a Show,
     pub order: WithId<'a, Reservation>,
     /// Those of the record and of earlier ones.
-    receipts: Vec<Receipt<'a>>,
+    pub receipts: Vec<Receipt<'a>>,
     later_receipts: Vec<Receipt<'a>>,
     seats: Vec<Line>,
     given_up: &'a [Line],

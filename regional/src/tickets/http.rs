@@ -8,11 +8,14 @@ use common::http::{Json, Path, Query};
 use common::{Problem, ReservationId, ShowId, TicketId, UserId, qr};
 use http::{HeaderMap, header};
 use jiff::Timestamp;
+use papers::Order;
+use papers::pdf::Sheet;
 use serde::{Deserialize, Serialize};
 use show::{Reservation, Show, Ticket, TicketStatus};
 use utoipa::ToSchema;
 
-use super::{TicketKeys, pdf};
+use super::look::{Look, draw};
+use super::{TicketKeys, content};
 use crate::app::App;
 use crate::commands::with_show_headers;
 use crate::reservations::view::ShowBrief;
@@ -57,9 +60,6 @@ pub(super) struct TicketView {
     /// Whether the visitor left and may enter again.
     pub outside: bool,
     pub show: ShowBrief,
-    /// The cinema's, for the printed ticket.
-    #[serde(skip)]
-    pub address: String,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, ToSchema)]
@@ -113,11 +113,19 @@ pub(super) async fn read(
         Some("svg") => Ok(with_show_headers(&handle, svg(&view.token)?)),
         Some("png") => Ok(with_show_headers(&handle, png(&view.token)?)),
         Some("pdf") => {
-            let languages = headers.get(header::ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok());
-            let languages = languages.unwrap_or_default().to_owned();
-            let page = tokio::task::spawn_blocking(move || pdf::pdf(&view, &languages)).await;
-            let page = page.map_err(Problem::internal)?.map_err(Problem::internal)?;
-            Ok(with_show_headers(&handle, ([(header::CONTENT_TYPE, "application/pdf")], page)))
+            let found = handle.read(|show| {
+                let (reservation, ticket) = show.ticket(id)?;
+                let code = if ticket.is_void() { String::new() } else { view.token.clone() };
+                Some((
+                    Order { code, ..content::order(show, reservation, [ticket.seat].into_iter(), &[]) },
+                    show.plan.clone(),
+                ))
+            });
+            let (order, plan) = found.ok_or_else(missing)?;
+            Ok(with_show_headers(
+                &handle,
+                pdf(order, Look::of(&app, &plan.facts).await, languages(&headers)).await?,
+            ))
         }
         Some(_) => Err(missing()),
     }
@@ -143,7 +151,6 @@ fn view(authorized: &Authorized, show: &Show, id: TicketId) -> Option<(TicketVie
         admitted_at: show.admission(&ticket).map(|admission| admission.at.time()),
         outside: ticket.is_outside(),
         show: ShowBrief::of(show),
-        address: show.plan.facts.address.clone(),
     };
     Some((view, access::owner(authorized, id.show(), &reservation)))
 }
@@ -154,6 +161,15 @@ pub fn category(show: &Show, reservation: &Reservation, ticket: &Ticket) -> Stri
         .category_of(ticket.seat)
         .map(|category| show.category(category).to_owned())
         .unwrap_or_default()
+}
+
+pub(super) fn languages(headers: &HeaderMap) -> String {
+    headers.get(header::ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok()).unwrap_or_default().to_owned()
+}
+
+pub(super) async fn pdf(order: Order, look: Look, languages: String) -> Result<Response, Problem> {
+    let file = draw(move || Sheet::new(&order, &look.brand, look.poster.as_deref())?.pdf(&languages)).await?;
+    Ok(([(header::CONTENT_TYPE, "application/pdf")], file.map_err(Problem::internal)?).into_response())
 }
 
 pub(super) fn svg(text: &str) -> Result<Response, Problem> {

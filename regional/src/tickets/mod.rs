@@ -3,13 +3,14 @@
 //! A token is a JWT (EdDSA), signed by this region's own key. The registry stores the public keys of all regions, so
 //! a ticket stays valid when another region takes over its show, and also after its region is gone.
 
-mod fonts;
+pub mod content;
 mod group_code;
 mod http;
 pub mod keys;
-mod pdf;
+mod look;
+mod of_order;
 mod short_code;
-mod typesetting;
+mod wallets;
 
 use common::authz::Permission;
 use utoipa_axum::router::OpenApiRouter;
@@ -17,7 +18,9 @@ use utoipa_axum::routes;
 
 pub use self::http::category;
 pub use self::keys::{TicketClaims, TicketKeys};
+pub use self::look::poster;
 pub use self::short_code::Subject;
+pub use self::wallets::Wallets;
 use crate::app::App;
 use crate::feature::Feature;
 
@@ -27,6 +30,7 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/tickets/keys", Permission::Public),
     ("GET", "/v1/tickets/{id}", Permission::OwnerOr("ticket", "read")),
     ("GET", "/v1/reservations/{id}/group-code", Permission::OwnerOr("ticket", "read")),
+    ("GET", "/v1/reservations/{id}/ticket", Permission::OwnerOr("ticket", "read")),
 ];
 
 fn routes() -> OpenApiRouter<App> {
@@ -34,4 +38,5 @@ fn routes() -> OpenApiRouter<App> {
         .routes(routes!(http::keys))
         .routes(routes!(http::read))
         .routes(routes!(group_code::read))
+        .routes(routes!(of_order::read))
 }

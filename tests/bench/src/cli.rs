@@ -29,6 +29,13 @@ pub enum Command {
         #[arg(long, value_name = "FILE")]
         json: Option<PathBuf>,
     },
+    /// Compare the peak rate of purchases with tickets in mails, with a link only, and without mails
+    Mails {
+        #[arg(long, value_name = "N", default_value_t = 3, value_parser = clap::value_parser!(u32).range(1..=20))]
+        rounds: u32,
+        #[arg(long, value_name = "S", default_value_t = 10, value_parser = clap::value_parser!(u64).range(1..=600))]
+        seconds: u64,
+    },
     /// The baseline design (one transaction per request) behind the HTTP handlers of `regional`
     #[command(hide = true)]
     NaiveServer {
@@ -74,6 +81,15 @@ pub enum Command {
         people: u32,
         /// Time in which they arrive
         #[arg(long, value_name = "S", default_value_t = 600, value_parser = clap::value_parser!(u64).range(1..=3_600))]
+        seconds: u64,
+    },
+    /// Compare `marquee serve` with separate processes on the demo's data: when idle, and for each purchase
+    OneServer {
+        /// Rounds of 500 purchases
+        #[arg(long, value_name = "N", default_value_t = 7, value_parser = clap::value_parser!(u32).range(1..=100))]
+        rounds: u32,
+        /// How long each settles, and how long it is then measured while idle
+        #[arg(long, value_name = "S", default_value_t = 60, value_parser = clap::value_parser!(u64).range(1..=3_600))]
         seconds: u64,
     },
     /// Measure one aspect of shows, compared with other designs or with a target

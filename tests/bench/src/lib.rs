@@ -11,6 +11,8 @@ pub mod cost;
 mod database;
 pub mod designs;
 pub mod http;
+pub mod mails;
+mod one_server;
 mod plot;
 mod processor;
 pub mod program;

@@ -28,6 +28,12 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 async fn main() -> anyhow::Result<()> {
     match cli::Cli::parse().command {
         Command::Purchase { data, clients, seconds, json } => purchase(&data, clients, seconds, json).await,
+        Command::Mails { rounds, seconds } => {
+            let plan = bench::purchase::Plan { clients: 32, duration: Duration::from_secs(seconds) };
+            let table = bench::mails::compare(plan, rounds as usize, &Progress::new(0, false)).await?;
+            println!("{}\n{table}", Machine::detect());
+            Ok(())
+        }
         Command::NaiveServer { config } => {
             services::serve(Some(&config), |c: &regional::Config| c.log_format, designs::serve_naive).await
         }
@@ -42,6 +48,12 @@ async fn main() -> anyhow::Result<()> {
             all(&out, &plan, short, &only).await
         }
         Command::OnSale { people, seconds } => on_sale(people, seconds).await,
+        Command::OneServer { rounds, seconds } => {
+            println!("{}", Machine::detect());
+            let pace = Schedule { rounds: rounds as usize, time: Duration::from_secs(seconds) };
+            println!("{}", bench::whole::one_server(pace, &Progress::new(0, false)).await?.table());
+            Ok(())
+        }
         Command::Show { what } => show(what).await,
     }
 }

@@ -1,4 +1,4 @@
-//! The processor time of a platform's processes, from Linux' `/proc`.
+//! The processor time and the memory of a platform's processes, from Linux' `/proc`.
 
 use std::collections::BTreeMap;
 
@@ -46,13 +46,30 @@ impl Meter {
         }
         (!used.is_empty()).then_some(used)
     }
+
+    /// The proportional set size of all processes and their children, in which a shared page counts once.
+    pub fn memory_mib(&self) -> Option<f64> {
+        let kib: Option<u64> = self.processes.iter().map(|process| memory_kib(process.pid)).sum();
+        Some(kib? as f64 / 1024.0)
+    }
+}
+
+fn memory_kib(pid: u32) -> Option<u64> {
+    let rollup = std::fs::read_to_string(format!("/proc/{pid}/smaps_rollup")).ok()?;
+    let own: u64 = rollup.split_whitespace().skip_while(|word| *word != "Pss:").nth(1)?.parse().ok()?;
+    Some(own + children(pid).into_iter().filter_map(memory_kib).sum::<u64>())
+}
+
+/// Those that the main thread has started.
+fn children(pid: u32) -> Vec<u32> {
+    let children = std::fs::read_to_string(format!("/proc/{pid}/task/{pid}/children")).unwrap_or_default();
+    children.split_whitespace().filter_map(|child| child.parse().ok()).collect()
 }
 
 /// The time of a process and all of its children, such as Postgres' backends. `None` if it does not run.
 fn ticks(pid: u32) -> Option<u64> {
     let own = ticks_in(&std::fs::read_to_string(format!("/proc/{pid}/stat")).ok()?)?;
-    let children = std::fs::read_to_string(format!("/proc/{pid}/task/{pid}/children")).unwrap_or_default();
-    Some(own + children.split_whitespace().filter_map(|child| ticks(child.parse().ok()?)).sum::<u64>())
+    Some(own + children(pid).into_iter().filter_map(ticks).sum::<u64>())
 }
 
 /// User and system time of the process and of its children that have ended.

@@ -152,7 +152,17 @@ pub async fn on_sale(people: usize, time: Duration, progress: &Progress) -> anyh
     stop_after(platform, http::on_sale::on_sale(folder.path(), people, time, progress)).await
 }
 
+/// Runs the comparison with `marquee serve` on a new platform.
+pub async fn one_server(pace: Schedule, progress: &Progress) -> anyhow::Result<Report> {
+    let (folder, platform) = start(progress).await?;
+    stop_after(platform.clone(), crate::one_server::compare(&platform, folder.path(), pace, progress)).await
+}
+
 async fn start(progress: &Progress) -> anyhow::Result<(Scratch, Platform)> {
+    start_with(Options::default(), progress).await
+}
+
+pub(crate) async fn start_with(options: Options, progress: &Progress) -> anyhow::Result<(Scratch, Platform)> {
     raise_file_limit();
     let folder = Scratch::new()?;
     // Servers may run as other users, which need access to this folder.
@@ -161,14 +171,14 @@ async fn start(progress: &Progress) -> anyhow::Result<(Scratch, Platform)> {
         data: folder.path().to_path_buf(),
         program: marquee()?,
         no_limits: true,
-        ..Options::default()
+        ..options
     };
     progress.line("starting a platform of one region");
     let platform = Platform::start(options).await?;
     Ok((folder, platform))
 }
 
-async fn stop_after<T>(
+pub(crate) async fn stop_after<T>(
     platform: Platform,
     measured: impl Future<Output = anyhow::Result<T>>,
 ) -> anyhow::Result<T> {

@@ -9,8 +9,9 @@ import { get, list, post } from './api.ts';
 import { giveName, visit, visitAs, workAt } from './browser.ts';
 import { now } from './clock.ts';
 import { evening, groupCode, openScanner, scan } from './door.ts';
-import { sell, untilListed } from './fixtures.ts';
+import { dayIn, sell, untilListed } from './fixtures.ts';
 import { longTest } from './long.ts';
+import { brandedCinema, readMail } from './papers.ts';
 import { invitationLink } from './team.ts';
 import { assertFits, key, openTill, printed, tile } from './till.ts';
 
@@ -47,18 +48,28 @@ async function fill(show: Show): Promise<void> {
   for (const count of isSaving ? [2, 4, 3, 2, 5, 2, 2, 6, 3, 4, 2, 2, 5, 3] : [2]) await sell(show.id, count);
 }
 
-walk('the pictures of the seat map and a ticket', async () => {
+walk('the picture of the seat map', async () => {
   const { show } = await emptyDemoShow();
   await fill(show);
   const page = await visit(`/shows/${show.id}`, WIDE);
   await picture(page, 'seat-map', page.getByRole('button', { name: /^Remove seat/ }));
+});
 
-  await page.setViewportSize(PHONE.viewport);
-  await page.emulateMedia({ colorScheme: PHONE.colorScheme });
+walk('the pictures of a ticket and its mail', async () => {
+  const page = await visit('/sign-in', PHONE);
+  const shop = { name: 'Moonlight Cinemas', colour: '#2f4fa8', terms: 'Be kind.' };
+  const place = { name: 'Moonlight Mitte', address: 'Mondstraße 7, 10178 Berlin', country: 'DE' };
+  const { showing } = await brandedCinema(page, shop, 'A Trip to the Moon', place);
+  const show = await post('/v1/shows', { ...showing, starts_at: `${dayIn(2)}T19:15:00Z` });
+  await page.goto(`/shows/${show.id}`);
   await page.getByRole('button', { name: 'Continue to payment' }).click();
-  await giveName(page);
-  await page.getByRole('button', { name: /^Pay/ }).click();
+  const email = await giveName(page);
+  await page.getByRole('button', { name: 'Add Popcorn' }).click();
+  await page.getByRole('button', { name: /^Pay 29/ }).click();
   await picture(page, 'ticket', page.getByRole('img', { name: /QR code/ }));
+  await page.goto('about:blank');
+  await page.setContent((await readMail(email, 'Your tickets')).html);
+  await picture(page, 'mail', page.getByRole('img', { name: 'QR' }));
 });
 
 walk('the picture of a programme on a phone', async () => {

@@ -51,7 +51,13 @@ pub async fn send(State(app): State<App>, client: Client, Json(body): Json<LostL
 }
 
 /// Composes the mail with a link for each guest with this address that has tickets, newest first. `None` without guests.
-pub async fn compose(app: &App, mail: Uuid, address: &str) -> Result<Option<Text>> {
+/// Sets `language` to that of the mail.
+pub async fn compose(
+    app: &App,
+    mail: Uuid,
+    address: &str,
+    language: &mut Option<String>,
+) -> Result<Option<Text>> {
     let base = app.config.mail.link_url.trim_end_matches('/');
     if base.is_empty() {
         return Ok(None);
@@ -60,6 +66,7 @@ pub async fn compose(app: &App, mail: Uuid, address: &str) -> Result<Option<Text
     let guests = store::with_tickets(&db, &app.sealing, address).await?;
     let Some(newest) = guests.first() else { return Ok(None) };
     let texts = app.texts(newest.language.as_deref());
+    language.clone_from(&newest.language);
     let mut links = Vec::new();
     for guest in &guests {
         // A mail that is sent again contains the same tokens.

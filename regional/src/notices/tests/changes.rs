@@ -361,8 +361,7 @@ async fn a_sale_by_staff_delivers_tickets_that_admit() {
     wait_until("the notice", async || !global.notices().is_empty()).await;
     stop.cancel();
     let details = global.notices().remove(0).details.unwrap();
-    let [ticket] = &details.tickets[..] else { panic!("{details:?}") };
-    let scan = json!({"ticket": ticket.token, "nonce": "1"});
+    let scan = json!({"ticket": details.ticket.unwrap().code, "nonce": "1"});
     let scanned = staff.send("POST", &format!("/v1/shows/{}/check-ins", office.show), "2", scan).await.body;
     assert_eq!((&scanned["result"], &scanned["seat"]), (&json!("admitted"), &json!("A1")));
 }

@@ -8,7 +8,7 @@ import { dayIn, newCinema, newShow } from '../fixtures.ts';
 import { isLong } from '../long.ts';
 import { canLose, kill } from '../platform.ts';
 import { skipUnless } from '../skip.ts';
-import { buyFromHomePage, chooseRegion } from '../stranger.ts';
+import { buyFromHomePage } from '../stranger.ts';
 
 const regions = await list<{ name: string; display_name: string; url: string }>('/v1/regions');
 const lost = regions.find(({ name }) => name !== here);
@@ -32,9 +32,7 @@ async function cinemaIn(region: string): Promise<Cinema> {
 
 /** The cinema's region is lost. */
 async function workWithout(cinema: Cinema): Promise<void> {
-  const page = await visitAs('admin', '/');
-  await chooseRegion(page, cinema.region);
-  await page.goto('/staff');
+  const page = await visitAs('admin', '/staff');
   await workAt(page, cinema, dayIn(2));
   await page.getByRole('listitem').getByText('1 of 160 seats sold').waitFor();
   const dialog = page.getByRole('dialog');
@@ -85,14 +83,19 @@ test('a region is killed: its customers finish, a stranger buys, and its staff w
     await operator.locator(`#${name}`).getByText('before the loss').waitFor();
 
     await customer.getByRole('button', { name: /^Pay/ }).click();
-    await customer.getByRole('img', { name: 'QR code of seat C4' }).waitFor();
+    await customer.getByRole('img', { name: 'QR code for everybody' }).waitFor();
 
     await atBank.getByRole('button', { name: 'Confirm' }).click();
     await atBank.getByRole('img', { name: 'QR code of seat D5' }).waitFor();
 
     const stranger = await visit('/');
-    await chooseRegion(stranger, name);
     await buyFromHomePage(stranger, cinema);
+    await until(async () => {
+      const found = await list<{ cinema_id: string }>(
+        `/v1/shows?all_regions=true&q=night+train&from=${dayIn(2)}&limit=200`,
+      );
+      return found.some(show => show.cinema_id === cinema.id);
+    });
     await workWithout(cinema);
     await admitPair();
   } finally {
@@ -109,7 +112,6 @@ for (const { name } of isLong ? regions : []) {
     const restart = await kill(name);
     try {
       const stranger = await visit('/', { baseURL });
-      await chooseRegion(stranger, name);
       await buyFromHomePage(stranger, cinema);
     } finally {
       await restart();

@@ -3,6 +3,7 @@
 //! DejaVu Sans is part of the program. It has the letters of Latin, Greek, Cyrillic, Hebrew and Arabic. All other scripts
 //! need a font that is installed on the machine. Characters without a font are printed as boxes.
 
+use std::collections::HashMap;
 use std::sync::{Arc, LazyLock, Mutex, MutexGuard, PoisonError};
 
 use cosmic_text::fontdb::{Database, ID, Source};
@@ -18,6 +19,7 @@ const FAMILY: &str = "DejaVu Sans";
 /// The distance between two lines, as a multiple of the font's size.
 const LINE_HEIGHT: f32 = 1.35;
 const TAB_WIDTH: u16 = 8;
+const MAX_REMEMBERED: usize = 512;
 
 /// Shared by all tickets, because finding the installed fonts takes time.
 static TYPESETTER: LazyLock<Mutex<Typesetter>> =
@@ -43,6 +45,8 @@ pub struct Column {
 pub struct Typesetter {
     system: FontSystem,
     uses_installed_fonts: bool,
+    /// By text, size, weight, lines and width. The tickets of one show share nearly all their texts.
+    remembered: HashMap<(String, u32, bool, usize, u32), Vec<LayoutLine>>,
 }
 
 /// The typesetter, for one ticket at a time.
@@ -75,7 +79,7 @@ impl Typesetter {
         }
         // The locale selects between the Chinese and Japanese forms of characters where a font has both.
         let system = FontSystem::new_with_locale_and_db("en".into(), database);
-        Self { system, uses_installed_fonts: false }
+        Self { system, uses_installed_fonts: false, remembered: HashMap::new() }
     }
 
     /// Uses only the program's own fonts from now on. Returns false if it did so before.
@@ -105,7 +109,7 @@ impl Typesetter {
         column: Column,
     ) -> f32 {
         let text = printable(text);
-        let mut baseline = column.top;
+        let (mut baseline, mut selected) = (column.top, None);
         content.begin_text();
         for line in self.lines(&text, style, column.width) {
             baseline -= style.size * LINE_HEIGHT;
@@ -119,17 +123,35 @@ impl Typesetter {
                 let id = fonts.add(font, glyph.glyph_id, letters);
                 let x = column.left + glyph.x + glyph.x_offset * style.size;
                 let y = baseline + glyph.y_offset * style.size;
-                content
-                    .set_font(Name(resource_name(font).as_bytes()), style.size)
-                    .set_text_matrix([1.0, 0.0, 0.0, 1.0, x, y])
-                    .show(Str(&id.to_be_bytes()));
+                if selected.replace(font) != Some(font) {
+                    content.set_font(Name(resource_name(font).as_bytes()), style.size);
+                }
+                content.set_text_matrix([1.0, 0.0, 0.0, 1.0, x, y]).show(Str(&id.to_be_bytes()));
             }
         }
         content.end_text();
         baseline
     }
 
+    /// The width of the text in one line.
+    pub fn width(&mut self, text: &str, style: Style) -> f32 {
+        self.lines(&printable(text), style, 1e6).first().map_or(0.0, |line| line.w)
+    }
+
     fn lines(&mut self, text: &str, style: Style, width: f32) -> Vec<LayoutLine> {
+        let key = (text.to_owned(), style.size.to_bits(), style.bold, style.max_lines, width.to_bits());
+        if let Some(lines) = self.remembered.get(&key) {
+            return lines.clone();
+        }
+        if self.remembered.len() >= MAX_REMEMBERED {
+            self.remembered.clear();
+        }
+        let lines = self.shape(text, style, width);
+        self.remembered.insert(key, lines.clone());
+        lines
+    }
+
+    fn shape(&mut self, text: &str, style: Style, width: f32) -> Vec<LayoutLine> {
         let weight = if style.bold { Weight::BOLD } else { Weight::NORMAL };
         let attributes = AttrsList::new(&Attrs::new().family(Family::Name(FAMILY)).weight(weight));
         let mut line = BufferLine::new(text, LineEnding::None, attributes, Shaping::Advanced);
@@ -198,8 +220,10 @@ mod tests {
             assert!(typesetter.can_print(text), "{text}");
         }
         assert!(!typesetter.can_print("映画"), "this needs an installed font");
-        let demo =
-            concat!(include_str!("../../../data/cinemas.json"), include_str!("../../../data/movies.csv"));
+        let demo = concat!(
+            include_str!("../../../../data/cinemas.json"),
+            include_str!("../../../../data/movies.csv")
+        );
         let letters: BTreeSet<char> = demo.chars().filter(|c| !c.is_control()).collect();
         assert!(typesetter.can_print(&letters.into_iter().collect::<String>()));
     }

@@ -1,0 +1,67 @@
+//! The brand and the poster on a ticket, and the queue in which files are drawn.
+
+use std::sync::Arc;
+
+use common::{CinemaId, MovieId, Problem, RegionName};
+use papers::picture::Cache;
+use papers::{Brand, Picture};
+use show::Created;
+use tokio::sync::Semaphore;
+
+use crate::app::App;
+use crate::brands;
+use crate::movies::posters;
+
+static PICTURES: Cache = Cache::new();
+/// Drawing takes at most one core from the sales, and the memory of one decoded image.
+static TURN: Semaphore = Semaphore::const_new(1);
+
+pub(super) struct Look {
+    pub brand: Brand,
+    pub poster: Option<Arc<Picture>>,
+}
+
+impl Look {
+    /// A ticket admits without them, so what cannot be read is left out.
+    pub async fn of(app: &App, facts: &Created) -> Self {
+        let mut brand = brand(app, facts.cinema).await.ok().flatten().unwrap_or_default();
+        if brand.name == Brand::default().name {
+            brand.name.clone_from(&facts.cinema_name);
+        }
+        Self { brand, poster: poster(app, &facts.home, facts.movie).await.unwrap_or_default() }
+    }
+}
+
+async fn brand(app: &App, cinema: CinemaId) -> Result<Option<Brand>, Problem> {
+    let Some(brand) = brands::of_cinema(app, cinema).await? else { return Ok(None) };
+    let reduced = async {
+        let file = brands::logo(app, brand.company_id).await?;
+        Ok::<_, Problem>(draw(move || Picture::logo(&file?)).await.unwrap_or_default())
+    };
+    let logo = match &brand.logo {
+        Some(logo) => PICTURES.get(logo.url.as_bytes(), reduced).await?,
+        None => None,
+    };
+    // A region does not know the platform's public address.
+    let origin = brand.host.as_ref().map(|host| format!("https://{host}"));
+    Ok(Some(Brand::of(&brand, logo, origin.as_deref())))
+}
+
+/// The film's uploaded poster in this region.
+pub async fn poster(app: &App, region: &RegionName, movie: MovieId) -> Result<Option<Arc<Picture>>, Problem> {
+    let Some(url) = posters::urls(app, region, &[movie]).await?.remove(&movie) else { return Ok(None) };
+    let reduced = async {
+        let file = posters::image(app, region, movie).await?;
+        Ok(draw(move || Picture::poster(&file?)).await.unwrap_or_default())
+    };
+    PICTURES.get(url.as_bytes(), reduced).await
+}
+
+pub(super) async fn draw<T: Send + 'static>(job: impl FnOnce() -> T + Send + 'static) -> Result<T, Problem> {
+    let turn = TURN.acquire().await.map_err(Problem::internal)?;
+    let held = move || {
+        let _turn = turn;
+        job()
+    };
+    tokio::task::spawn_blocking(held).await.map_err(Problem::internal)
+}
