@@ -102,7 +102,10 @@ pub async fn apply_to_authority(authority: &Authority, update: &Update) -> anyho
         Some(Kind::Policy(policy)) => authority.set_policy(to_policy(policy).await?),
         Some(Kind::Keys(keys)) => authority.set_keys(&serde_json::from_str::<JwkSet>(&keys.jwks)?),
         Some(Kind::Revocation(revocation)) => apply_revocation(authority, revocation)?,
-        Some(Kind::Movie(_) | Kind::Companies(_) | Kind::MonthKeys(_) | Kind::Heartbeat(_)) | None => {}
+        Some(
+            Kind::Movie(_) | Kind::Companies(_) | Kind::Shop(_) | Kind::MonthKeys(_) | Kind::Heartbeat(_),
+        )
+        | None => {}
     }
     Ok(())
 }

@@ -46,7 +46,7 @@ pub enum Near {
     Nothing,
     /// The gateway merges the results of all regions.
     AllRegions,
-    /// The region nearest to the point answers.
+    /// The region nearest to the point answers. Without a point, `all_regions=true` merges the results of all.
     NearestRegion,
 }
 
@@ -233,6 +233,8 @@ const TABLE: &[Route] = &[
     any("/v1/auth/guest", Global).writes(Auth).post(Post::GuestSession),
     any("/v1/auth/{*rest}", Global).writes(Auth),
     any("/v1/me", Global),
+    any("/v1/me/data", Global).reads(Report),
+    any("/v1/me/data/orders", Region).reads(Report),
     any("/v1/me/{*rest}", Global),
     any("/v1/users", Global).reads(Report),
     any("/v1/users/{id}", Global),
@@ -240,6 +242,7 @@ const TABLE: &[Route] = &[
     any("/v1/companies", Global),
     any("/v1/companies/{id}", Global),
     any("/v1/companies/{id}/{*rest}", Global),
+    any("/v1/health", Global),
     any("/v1/mail", Global),
     any("/v1/mail/test", Global),
     any("/v1/policies", Global),
@@ -253,6 +256,10 @@ const TABLE: &[Route] = &[
     // Each region has its own posters, and only it changes them.
     any("/v1/movies/{id}/poster", Region),
     any("/v1/regions/{name}/posters/{digest}", Home),
+    // Every region has a copy of the companies' brands.
+    any("/v1/brands", Home),
+    any("/v1/brands/{id}", Home),
+    any("/v1/brands/{id}/logos/{digest}", Home),
     // The region that creates a cinema becomes its home.
     get("/v1/cinemas", Home).near(Near::AllRegions),
     any("/v1/cinemas", Region),
@@ -285,6 +292,7 @@ const TABLE: &[Route] = &[
         ("POST", "blocks"),
         ("POST", "change-hall"),
     ]),
+    any("/v1/waiting-list-entries", Region),
     get("/v1/reservations", Gateway),
     any("/v1/reservations", Region).writes(Sell),
     any("/v1/reservations/search", Region).writes(Class::Search).post(Post::SearchAllRegions),
@@ -369,6 +377,8 @@ pub fn class_and_cost(method: &Method, pattern: &str, query: Option<&str>) -> (C
     for (name, value) in form_urlencoded::parse(query.as_bytes()) {
         match &*name {
             "q" => is_search |= !value.trim().is_empty(),
+            "time_from" | "time_to" => is_search = true,
+            "genre" if pattern == "/v1/shows" => is_search = true,
             "limit" => items = items.max(value.trim().parse().unwrap_or(0)),
             _ => {}
         }

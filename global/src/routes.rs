@@ -12,7 +12,8 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use crate::accounts::{
-    api_keys, auth, email, guests, me, password, phone, recover, second_factor, sessions, token, users,
+    api_keys, auth, consents, email, first_admin, guests, me, own_data, password, phone, recover,
+    second_factor, sessions, token, users,
 };
 use crate::app::App;
 use crate::companies::invitations::{accept as invited, manage as invitations};
@@ -24,6 +25,7 @@ use crate::{audit, jwks};
 
 pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/auth/signup", Public),
+    ("POST", "/v1/auth/first-admin", Public),
     ("POST", "/v1/auth/token", Public),
     ("POST", "/v1/auth/guest", Public),
     ("POST", "/v1/auth/guest/open", Public),
@@ -56,6 +58,10 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/me/second-factor/confirm", SignedIn),
     ("POST", "/v1/me/second-factor/recovery-codes", SignedIn),
     ("POST", "/v1/me/second-factor/disable", SignedIn),
+    ("GET", "/v1/me/consents", SignedIn),
+    ("PUT", "/v1/me/consents/{id}", SignedIn),
+    ("DELETE", "/v1/me/consents/{id}", SignedIn),
+    ("GET", "/v1/me/data", SignedIn),
     ("GET", "/v1/me/teams", SignedIn),
     ("DELETE", "/v1/me/teams/{id}", SignedIn),
     ("GET", "/v1/users", Role("user", "read")),
@@ -68,13 +74,13 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/companies", Role("company", "create")),
     ("GET", "/v1/companies/{id}", RoleInBody("company", "read")),
     ("PATCH", "/v1/companies/{id}", Role("company", "write")),
-    ("GET", "/v1/companies/{id}/brand", Public),
-    ("GET", "/v1/companies/{id}/shop", Public),
+    ("GET", "/v1/companies/{id}/shop", Role("company", "read")),
     ("PUT", "/v1/companies/{id}/shop", Role("company", "write")),
     ("GET", "/v1/companies/{id}/team", Role("team", "read")),
     ("PUT", "/v1/companies/{id}/team/{user}", Role("team", "write")),
     ("DELETE", "/v1/companies/{id}/team/{user}", Role("team", "write")),
     ("POST", "/v1/companies/{id}/team/{user}/second-factor/reset", Role("team", "write")),
+    ("GET", "/v1/health", Role("cluster", "read")),
     ("GET", "/v1/mail", SignedIn),
     ("POST", "/v1/mail/test", SignedIn),
     ("GET", "/v1/companies/{id}/invitations", Role("team", "read")),
@@ -94,6 +100,7 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
 fn documented() -> OpenApiRouter<App> {
     OpenApiRouter::new()
         .routes(routes!(auth::sign_up))
+        .routes(routes!(first_admin::create))
         .routes(routes!(token::create))
         .routes(routes!(guests::open))
         .routes(routes!(guests::open_by_mail))
@@ -108,6 +115,9 @@ fn documented() -> OpenApiRouter<App> {
         .routes(routes!(recover::reset))
         .routes(routes!(email::verify))
         .routes(routes!(email::resend))
+        .routes(routes!(consents::list))
+        .routes(routes!(consents::give, consents::withdraw))
+        .routes(routes!(own_data::download))
         .routes(routes!(api_keys::list, api_keys::create))
         .routes(routes!(api_keys::revoke))
         .routes(routes!(me::get, me::update, me::delete))
@@ -125,8 +135,7 @@ fn documented() -> OpenApiRouter<App> {
         .routes(routes!(users::set_roles))
         .routes(routes!(companies::list, companies::create))
         .routes(routes!(companies::get, companies::update))
-        .routes(routes!(shop::brand))
-        .routes(routes!(shop::get, shop::replace))
+        .routes(routes!(shop::handlers::get, shop::handlers::replace))
         .routes(routes!(team::list))
         .routes(routes!(team::set_roles, team::remove))
         .routes(routes!(team::reset_second_factor))
@@ -140,6 +149,7 @@ fn documented() -> OpenApiRouter<App> {
         .routes(routes!(membership::leave))
         .routes(routes!(policies::list, policies::add, policies::remove))
         .routes(routes!(audit::handlers::list))
+        .routes(routes!(crate::health::read))
         .routes(routes!(trial::read))
         .routes(routes!(trial::send))
         .routes(routes!(jwks::jwks))

@@ -24,6 +24,8 @@ pub const FEATURES: &[Feature] = &[
     companies::FEATURE,
     movies::FEATURE,
     cinemas::FEATURE,
+    crate::brands::FEATURE,
+    crate::restores::FEATURE,
     price_cards::FEATURE,
     halls::FEATURE,
     shows::FEATURE,
@@ -32,6 +34,7 @@ pub const FEATURES: &[Feature] = &[
     programme::FEATURE,
     gift_codes::FEATURE,
     reservations::FEATURE,
+    crate::waiting::FEATURE,
     exchanges::FEATURE,
     payments::FEATURE,
     tickets::FEATURE,
@@ -40,6 +43,8 @@ pub const FEATURES: &[Feature] = &[
     guests::FEATURE,
     shifts::FEATURE,
     crate::baskets::FEATURE,
+    crate::gift_orders::FEATURE,
+    crate::own_data::FEATURE,
     crate::cashiers::FEATURE,
     crate::devices::FEATURE,
     operators::FEATURE,
@@ -65,6 +70,7 @@ pub fn app(deps: AppDeps, ticket_key: SigningKey) -> App {
     states.add(Catalogue::new([common::shared_problem_codes(), problem_codes()].concat()));
     states.add(cinemas::SetUp(shifts::set_up_till));
     states.add::<payments::MeansOf>(means::of);
+    states.add(tickets::Wallets::new(&deps.config.wallet));
     states.add(tickets::TicketKeys::new(deps.config.issuer.clone(), ticket_key, deps.engine.view.clone()));
     deps.authority.trust_regions(deps.engine.view.region_keys());
     App::new(deps, states, Box::new(FeatureHooks))
@@ -115,6 +121,7 @@ impl Hooks for FeatureHooks {
 
     async fn show_reconciled(&self, app: &App, show: ShowId) -> Result<(), LeaderError> {
         crate::baskets::reconcile(app, show, common::clock::now()).await;
+        crate::gift_orders::reconcile(app, show).await;
         gift_codes::return_vouchers(app, show).await
     }
 }

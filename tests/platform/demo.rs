@@ -25,7 +25,7 @@ pub async fn walk(world: Arc<World>) {
             has_past_takings(&manager, cinema).await;
             let shows = partly_sold_shows(&manager, cinema).await;
             has_free_seating |= shows.iter().any(|show| show["free_seating"] == true);
-            let brand = format!("/v1/companies/{}/brand", text(cinema, "company_id"));
+            let brand = format!("/v1/brands/{}", text(cinema, "company_id"));
             colours.insert(text(&manager.get(&brand).await.ok(200), "colour"));
         }
     }

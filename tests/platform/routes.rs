@@ -240,9 +240,11 @@ async fn fill_ids(
             let card = json!({"amount": 1000, "paid_with": "free"});
             text(&fixtures.admin.post_once(&path, card).await.ok(201), "id")
         }
+        (_, p) if p.starts_with("/v1/brands/") => fixtures.company.clone(),
         (_, p) if p.starts_with("/v1/shifts/") => fixtures.shift.clone(),
         (_, p) if p.starts_with("/v1/companies/") => fixtures.company.clone(),
         // Nobody is in this team, so nobody loses the role of a column.
+        (_, p) if p.starts_with("/v1/me/consents/") => fixtures.company.clone(),
         (_, p) if p.starts_with("/v1/me/teams/") => common::CompanyId::new().to_string(),
         (_, p) if p.starts_with("/v1/halls/") => fixtures.show.hall.clone(),
         (_, p) if p.starts_with("/v1/cinemas/") => fixtures.show.cinema.clone(),

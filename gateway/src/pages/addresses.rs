@@ -20,6 +20,9 @@ pub struct Address {
     /// Paths of the API whose answers are inserted into the HTML. The first is that of the page's subject.
     #[serde(default)]
     pub preload: Vec<String>,
+    /// Further paths, whose answers only the plain facts need.
+    #[serde(default)]
+    pub facts: Vec<String>,
     /// Whether the page compiles WebAssembly.
     #[serde(default)]
     pub wasm: bool,
@@ -35,6 +38,10 @@ pub enum Connect {
 }
 
 impl Address {
+    pub fn calls_api(&self) -> bool {
+        !self.preload.is_empty() || !self.facts.is_empty()
+    }
+
     pub fn status(&self) -> StatusCode {
         self.status.and_then(|status| StatusCode::from_u16(status).ok()).unwrap_or(StatusCode::OK)
     }

@@ -6,23 +6,29 @@ use std::time::{Duration, Instant};
 
 use super::{Key, Page};
 
-const LIFETIME: Duration = Duration::from_secs(10);
+pub const LIFETIME: Duration = Duration::from_secs(10);
 /// A rendered page has a few kilobytes, or up to 50 if it lists 200 shows.
 const MAX_PAGES: usize = 1000;
 
 /// The lock is held while the page is rendered, so that concurrent requests wait for one rendering.
 type Entry = tokio::sync::Mutex<Option<(Instant, Arc<Page>)>>;
 
-#[derive(Default)]
-pub struct Cache(Mutex<HashMap<Key, Arc<Entry>>>);
+pub struct Cache {
+    entries: Mutex<HashMap<Key, Arc<Entry>>>,
+    lifetime: Duration,
+}
 
 impl Cache {
+    pub fn new(lifetime: Duration) -> Self {
+        Self { entries: Mutex::default(), lifetime }
+    }
+
     /// If the caller that renders the page goes away, the next one renders it.
     pub async fn get_or_render(&self, key: Key, render: impl Future<Output = Page>) -> Arc<Page> {
         let Some(entry) = self.entry(key) else { return render.await.into() };
         let mut entry = entry.lock().await;
         match &*entry {
-            Some((rendered_at, page)) if rendered_at.elapsed() < LIFETIME => page.clone(),
+            Some((rendered_at, page)) if rendered_at.elapsed() < self.lifetime => page.clone(),
             _ => {
                 let page = Arc::new(render.await);
                 *entry = Some((Instant::now(), page.clone()));
@@ -33,9 +39,9 @@ impl Cache {
 
     /// `None` if the cache is full.
     fn entry(&self, key: Key) -> Option<Arc<Entry>> {
-        let mut entries = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut entries = self.entries.lock().unwrap_or_else(PoisonError::into_inner);
         if entries.len() >= MAX_PAGES && !entries.contains_key(&key) {
-            entries.retain(|_, entry| is_in_use(entry));
+            entries.retain(|_, entry| is_in_use(entry, self.lifetime));
             if entries.len() >= MAX_PAGES {
                 return None;
             }
@@ -44,9 +50,9 @@ impl Cache {
     }
 }
 
-fn is_in_use(entry: &Arc<Entry>) -> bool {
+fn is_in_use(entry: &Arc<Entry>, lifetime: Duration) -> bool {
     let is_fresh = |entry: &Option<(Instant, Arc<Page>)>| {
-        entry.as_ref().is_some_and(|(rendered_at, _)| rendered_at.elapsed() < LIFETIME)
+        entry.as_ref().is_some_and(|(rendered_at, _)| rendered_at.elapsed() < lifetime)
     };
     Arc::strong_count(entry) > 1 || entry.try_lock().is_ok_and(|entry| is_fresh(&entry))
 }
@@ -62,12 +68,12 @@ mod tests {
     use super::*;
 
     fn key(id: usize) -> Key {
-        Key { address: "/films/{id}".into(), id: id.to_string(), region: "eu".into() }
+        Key { address: "/films/{id}".into(), id: id.to_string(), ..Key::default() }
     }
 
     #[tokio::test]
     async fn concurrent_requests_render_a_page_once() {
-        let (cache, rendered) = (Cache::default(), AtomicUsize::new(0));
+        let (cache, rendered) = (Cache::new(LIFETIME), AtomicUsize::new(0));
         let render = || async {
             rendered.fetch_add(1, Ordering::Relaxed);
             tokio::task::yield_now().await;
@@ -79,6 +85,6 @@ mod tests {
         for id in 0..=MAX_PAGES {
             cache.get_or_render(key(id), render()).await;
         }
-        assert_eq!(cache.0.lock().unwrap().len(), MAX_PAGES, "the last page is not kept");
+        assert_eq!(cache.entries.lock().unwrap().len(), MAX_PAGES, "the last page is not kept");
     }
 }

@@ -23,11 +23,15 @@ pub struct Content {
 
 impl Content {
     pub fn html(html: String) -> Self {
-        let etag = format!("W/\"{}\"", &HEXLOWER.encode(&Sha256::digest(html.as_bytes()))[..32]);
+        Self::new("text/html; charset=utf-8", &html)
+    }
+
+    pub fn new(content_type: &'static str, text: &str) -> Self {
+        let etag = format!("W/\"{}\"", &HEXLOWER.encode(&Sha256::digest(text.as_bytes()))[..32]);
         Self {
-            content_type: HeaderValue::from_static("text/html; charset=utf-8"),
+            content_type: HeaderValue::from_static(content_type),
             etag: HeaderValue::try_from(etag).expect("hexadecimal digits are valid in headers"),
-            gzip: compress(html.as_bytes()).into(),
+            gzip: compress(text.as_bytes()).into(),
         }
     }
 

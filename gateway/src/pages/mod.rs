@@ -5,13 +5,20 @@
 //! HTML, and the page's script requests it.
 
 mod addresses;
+mod brands;
 mod cache;
 mod content;
 mod facts;
 mod files;
+mod language;
+mod links;
+mod look;
 mod policy;
 mod preload;
+mod render;
+mod sitemap;
 mod template;
+mod visit;
 
 use std::collections::HashMap;
 use std::sync::Arc;
@@ -22,31 +29,32 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use axum::{Extension, Router};
 use common::Problem;
-use common::http::RequestId;
-use common::telemetry::Trace;
 use http::{HeaderMap, HeaderValue, Method, StatusCode, Uri, header};
 
 use crate::app::App;
-use crate::identity::Caller;
-use crate::nearest;
-use addresses::{Address, addresses};
+use addresses::addresses;
+use brands::BrandCache;
 use cache::Cache;
 use content::Content;
-use facts::Insertions;
-use preload::Preloader;
-use template::Template;
+use look::Look;
+use template::{Insertions, Template};
+use visit::Visit;
 
 /// Served at every address while the pages are not built.
 const NOT_BUILT: &str = include_str!("not_built.html");
 /// Links in mails contain tokens, so the pages that they open are never stored.
 const OPENED_BY_MAILS: &str = "/account/";
 
-/// The pages and the rendered HTML of those that contain answers of the API.
+/// The pages and their rendered HTML.
 pub struct Pages {
     /// The HTML files by name, such as `home.html`. Empty: the pages are not built.
     templates: HashMap<&'static str, Template>,
-    preloader: Preloader,
+    patterns: preload::Patterns,
+    brands: BrandCache,
     cache: Cache,
+    sitemaps: Cache,
+    /// Sitemaps are made one at a time, so that a crawler cannot crowd out customers.
+    sitemap_turn: tokio::sync::Mutex<()>,
 }
 
 /// A page as it is sent.
@@ -57,28 +65,34 @@ pub struct Page {
 }
 
 /// What selects a rendered page.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Key {
     address: String,
     id: String,
     /// The region whose cinemas and films the page lists.
     region: String,
+    /// The HTML file, which differs by language.
+    file: &'static str,
+    origin: String,
+    /// The edition of the brands.
+    brands: u64,
 }
 
 impl Pages {
     pub fn new() -> anyhow::Result<Self> {
-        Ok(Self { templates: files::templates()?, preloader: Preloader::new()?, cache: Cache::default() })
+        Ok(Self {
+            templates: files::templates()?,
+            patterns: preload::patterns()?,
+            brands: BrandCache::default(),
+            cache: Cache::new(cache::LIFETIME),
+            sitemaps: Cache::new(sitemap::LIFETIME),
+            sitemap_turn: tokio::sync::Mutex::default(),
+        })
     }
 
-    /// The page without answers of the API.
-    fn empty(&self, address: &Address, policy: HeaderValue) -> Page {
-        match self.templates.get(address.page.as_str()) {
-            Some(template) => {
-                let html = template.fill(&Insertions::hidden_from_search());
-                Page { status: address.status(), policy, content: Content::html(html) }
-            }
-            None => Page { status: StatusCode::OK, policy, content: Content::html(NOT_BUILT.to_owned()) },
-        }
+    /// The name and content of an address's HTML file in the visitor's language.
+    fn template(&self, address: &str, request: &HeaderMap) -> Option<(&'static str, &Template)> {
+        language::choose(&self.templates, &addresses().get(address)?.page, request)
     }
 }
 
@@ -86,7 +100,11 @@ impl Pages {
 pub fn routes(pages: &Arc<Pages>) -> Router<App> {
     let addresses = addresses().keys().filter(|address| *address != addresses::NOT_FOUND);
     let routes = addresses.fold(Router::new(), |router, address| router.route(address, get(page)));
-    routes.layer(Extension(pages.clone()))
+    routes
+        .route("/robots.txt", get(sitemap::robots))
+        .route("/sitemap.xml", get(sitemap::sitemap))
+        .route("/shop.webmanifest", get(manifest))
+        .layer(Extension(pages.clone()))
 }
 
 /// Scripts, styles and other files.
@@ -99,43 +117,28 @@ pub fn docs() -> Router<App> {
     files::docs()
 }
 
-async fn page(
-    State(app): State<App>,
-    Extension(pages): Extension<Arc<Pages>>,
-    Extension(caller): Extension<Caller>,
-    (Extension(request_id), Extension(trace)): (Extension<RequestId>, Extension<Trace>),
-    pattern: MatchedPath,
-    uri: Uri,
-    headers: HeaderMap,
-) -> Response {
+async fn page(visit: Visit, pattern: MatchedPath, uri: Uri, headers: HeaderMap) -> Response {
     let cache_control = if uri.path().starts_with(OPENED_BY_MAILS) { "no-store" } else { "no-cache" };
     let Some(address) = addresses().get(pattern.as_str()) else {
         return Problem::internal("a page has no entry in routes.json").into_response();
     };
-    let policy = policy::for_page(address, &app);
-    let template = pages.templates.get(address.page.as_str());
-    let id = if pattern.as_str().ends_with(addresses::ID) {
-        uri.path().rsplit('/').next().unwrap_or_default()
-    } else {
-        ""
+    let (pages, pattern) = (&visit.pages, pattern.as_str());
+    let [Some((file, template)), Some((_, not_found))] =
+        [pattern, addresses::NOT_FOUND].map(|address| pages.template(address, &headers))
+    else {
+        return Content::html(NOT_BUILT.to_owned())
+            .respond(&headers, HeaderValue::from_static(cache_control));
     };
-    let Some(template) = template.filter(|_| !address.preload.is_empty()) else {
-        return pages.empty(address, policy).respond(&headers, cache_control);
-    };
-    // Pages send no token and no region with a navigation, so only the address selects the region.
-    let region = match nearest::choose(&app, &HeaderMap::new(), &caller) {
-        Ok(choice) => &choice.listed.name,
-        Err(_) => &app.directory.own_region().name,
-    };
-    let key = Key { address: pattern.as_str().into(), id: id.into(), region: region.to_string() };
-    let render = async {
-        let origin = preload::Origin { caller: &caller, request_id, trace, region };
-        let answers = pages.preloader.answers(&app, &address.preload, id, &origin).await;
-        let status = if answers.is_missing_resource() { StatusCode::NOT_FOUND } else { StatusCode::OK };
-        let insertions = facts::insertions(pattern.as_str(), &answers);
-        Page { status, policy, content: Content::html(template.fill(&insertions)) }
-    };
-    pages.cache.get_or_render(key, render).await.respond(&headers, cache_control)
+    let id = render::subject(pattern, address, &uri);
+    let render = render::page(&visit, (pattern, address), &id, (template, not_found));
+    pages.cache.get_or_render(visit.key(pattern, &id, file), render).await.respond(&headers, cache_control)
+}
+
+async fn manifest(visit: Visit, uri: Uri, headers: HeaderMap) -> Result<Response, Problem> {
+    let brand = links::parameter(&uri, &["company"]).and_then(|id| visit.brands.of_company(id.parse().ok()?));
+    let json = look::manifest(brand.ok_or_else(|| Problem::not_found("company"))?).to_string();
+    Ok(Content::new("application/manifest+json", &json)
+        .respond(&headers, HeaderValue::from_static("no-cache")))
 }
 
 /// Replaces the 404 of an unknown path by a page for clients that display HTML.
@@ -144,15 +147,21 @@ pub async fn not_found(State(pages): State<Arc<Pages>>, request: Request, next: 
     let wants_page = matches!(*request.method(), Method::GET | Method::HEAD)
         && accepts_html(&headers)
         && !["/v1/", "/docs/", "/.well-known/"].iter().any(|path| request.uri().path().starts_with(path));
+    let authority = brands::authority(request.uri(), &headers);
     let response = next.run(request).await;
     let is_problem =
         response.headers().get(header::CONTENT_TYPE).is_some_and(|kind| kind == "application/problem+json");
-    if !wants_page || response.status() != StatusCode::NOT_FOUND || !is_problem || pages.templates.is_empty()
-    {
+    if !wants_page || response.status() != StatusCode::NOT_FOUND || !is_problem {
         return response;
     }
-    let Some(address) = addresses().get(addresses::NOT_FOUND) else { return response };
-    let mut page = pages.empty(address, policy::STRICT).respond(&headers, "no-cache");
+    let Some((_, template)) = pages.template(addresses::NOT_FOUND, &headers) else { return response };
+    // No rate limit has counted this request, so it calls no service.
+    let brands = pages.brands.last();
+    let host = brands.of_host(authority.as_ref()).map(|listed| &listed.brand);
+    let look = Look::of(host.or_else(|| brands.single()), host.is_some(), "/");
+    let status = addresses()[addresses::NOT_FOUND].status();
+    let page = render::filled(template, status, policy::STRICT, &Insertions::hidden_from_search(), &look);
+    let mut page = page.respond(&headers, "no-cache");
     for (name, value) in response.headers() {
         if *name != header::CONTENT_LENGTH && !page.headers().contains_key(name) {
             page.headers_mut().append(name, value.clone());
@@ -170,6 +179,7 @@ impl Page {
     fn respond(&self, request: &HeaderMap, cache_control: &'static str) -> Response {
         let mut response = self.content.respond(request, HeaderValue::from_static(cache_control));
         response.headers_mut().insert(header::CONTENT_SECURITY_POLICY, self.policy.clone());
+        response.headers_mut().insert(header::VARY, language::VARY);
         if response.status() == StatusCode::OK {
             *response.status_mut() = self.status;
         }

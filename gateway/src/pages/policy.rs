@@ -1,6 +1,8 @@
 //! The content security policy of the pages and their files. `/docs` has one of its own.
 
+use data_encoding::BASE64;
 use http::HeaderValue;
+use sha2::{Digest, Sha256};
 
 use super::addresses::{Address, Connect};
 use crate::app::Gateway;
@@ -19,6 +21,14 @@ pub fn for_page(address: &Address, app: &Gateway) -> HeaderValue {
         None => Vec::new(),
     };
     extended(address.wasm, &gateways)
+}
+
+/// Also allows the one `style` element with this content.
+pub fn with_style(policy: HeaderValue, style: Option<&str>) -> HeaderValue {
+    let Some(style) = style else { return policy };
+    let sources = format!("style-src 'self' 'sha256-{}'", BASE64.encode(&Sha256::digest(style)));
+    HeaderValue::try_from(policy.to_str().unwrap_or_default().replace("style-src 'self'", &sources))
+        .unwrap_or(policy)
 }
 
 fn extended(wasm: bool, gateways: &[String]) -> HeaderValue {

@@ -1,11 +1,23 @@
 //! An HTML file with the places at which the gateway inserts text.
 
-use super::facts::Insertions;
+use super::look::Look;
 
-const TITLE: (&str, &str) = ("<title>", "</title>");
-const HEAD: &str = "<!--gateway:head-->";
-const CONTENT: &str = "<!--gateway:content-->";
-const DATA: &str = "<!--gateway:data-->";
+/// What a page says about its subject. All texts are HTML.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Insertions {
+    /// `None`: the shop's name, or else the title of the file.
+    pub title: Option<String>,
+    pub head: String,
+    pub content: String,
+    pub data: String,
+}
+
+impl Insertions {
+    /// For pages without public content.
+    pub fn hidden_from_search() -> Self {
+        Self { head: "<meta name=\"robots\" content=\"noindex\">".into(), ..Self::default() }
+    }
+}
 
 pub struct Template(String);
 
@@ -15,17 +27,49 @@ impl Template {
     }
 
     /// Insertions contain no markers: text from the API is escaped.
-    pub fn fill(&self, insertions: &Insertions) -> String {
+    pub fn fill(&self, insertions: &Insertions, look: &Look) -> String {
         let Insertions { title, head, content, data } = insertions;
-        let html = &self.0;
-        let titled = title.as_ref().and_then(|title| {
-            let (before, rest) = html.split_once(TITLE.0)?;
-            let (_, after) = rest.split_once(TITLE.1)?;
-            Some([before, TITLE.0, title, TITLE.1, after].concat())
-        });
-        let html = titled.as_ref().unwrap_or(html);
-        html.replacen(HEAD, head, 1).replacen(CONTENT, content, 1).replacen(DATA, data, 1)
+        let mut html = self.0.clone();
+        replace_between(&mut html, "<title>", "</title>", title.as_ref().or(look.name.as_ref()));
+        for (name, part) in [("brand", &look.header), ("icon", &look.icon)] {
+            let (start, end) = (format!("<!--gateway:{name}-->"), format!("<!--/gateway:{name}-->"));
+            replace_between(&mut html, &start, &end, part.as_ref());
+            html = html.replacen(&start, "", 1).replacen(&end, "", 1);
+        }
+        let style = look.style.as_ref().map(|style| format!("<style>{style}</style>")).unwrap_or_default();
+        html.replacen("<!--gateway:head-->", &format!("{style}{head}"), 1)
+            .replacen("<!--gateway:content-->", content, 1)
+            .replacen("<!--gateway:data-->", &format!("{}{data}", look.data), 1)
     }
+}
+
+fn replace_between(html: &mut String, start: &str, end: &str, text: Option<&String>) {
+    if let Some(text) = text
+        && let (Some(from), Some(to)) = (html.find(start), html.find(end))
+    {
+        html.replace_range(from + start.len()..to, text);
+    }
+}
+
+/// In JSON `<` occurs only in strings. Unescaped it could end a script element.
+pub fn script_json(json: &impl ToString) -> String {
+    json.to_string().replace('<', "\\u003c")
+}
+
+/// Escapes text for elements and quoted attributes.
+pub fn escape(text: &str) -> String {
+    let mut escaped = String::with_capacity(text.len());
+    for character in text.chars() {
+        match character {
+            '&' => escaped.push_str("&amp;"),
+            '<' => escaped.push_str("&lt;"),
+            '>' => escaped.push_str("&gt;"),
+            '"' => escaped.push_str("&quot;"),
+            '\'' => escaped.push_str("&#39;"),
+            character => escaped.push(character),
+        }
+    }
+    escaped
 }
 
 #[cfg(test)]
@@ -34,13 +78,17 @@ mod tests {
 
     #[test]
     fn markers_and_title_are_replaced() {
-        let html =
-            "<title>Marquee</title><!--gateway:head--><main><!--gateway:content--></main><!--gateway:data-->";
+        let html = "<title>Marquee</title><!--gateway:head--><!--gateway:brand-->M<!--/gateway:brand-->\
+                    <main><!--gateway:content--></main><!--gateway:data-->";
         let template = Template::new(html.into());
         let text = |text: &str| text.to_owned();
         let insertions =
             Insertions { title: Some(text("Oz")), head: text("H"), content: text("C"), data: text("D") };
-        assert_eq!(template.fill(&insertions), "<title>Oz</title>H<main>C</main>D");
-        assert_eq!(template.fill(&Insertions::default()), "<title>Marquee</title><main></main>");
+        let look = Look { header: Some(text("L")), ..Look::default() };
+        assert_eq!(template.fill(&insertions, &look), "<title>Oz</title>HL<main>C</main>D");
+        assert_eq!(
+            template.fill(&Insertions::default(), &Look::default()),
+            "<title>Marquee</title>M<main></main>"
+        );
     }
 }

@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a test may fail by panicking")]
 
 mod connecting;
+mod brands;
 mod edge;
 mod encryption;
 mod fairness;

@@ -53,16 +53,19 @@ async fn pages_contain_the_data_from_the_api() {
     let etag = header(&page, "etag").to_owned();
     let html = page.text().await.unwrap();
     assert!(html.contains("<title>Oz &lt;/script&gt; – Marquee</title>"), "{html}");
-    assert!(html.contains("<h1>Oz &lt;/script&gt;</h1>") && html.contains("href=\"/shows/shw_1\""), "{html}");
+    assert!(
+        html.contains("<h1>Oz &lt;/script&gt;</h1>") && html.contains("href=\"/shows/oz-script-shw_1\""),
+        "{html}"
+    );
     let data = html.split("id=\"preloaded\">").nth(1).unwrap().split("</script>").next().unwrap();
     let data: Value = serde_json::from_str(data).unwrap();
     assert_eq!(data["/v1/movies/mov_1"]["title"], "Oz </script>");
-    assert_eq!(data["/v1/shows?movie_id=mov_1&limit=200"]["items"][0]["id"], "shw_1");
+    assert_eq!(data.as_object().unwrap().len(), 1, "the shows are only in the plain facts");
 
     // The second request is answered from the cache, and without a body if the client has the page.
     let cached = gateway.get("/films/mov_1").header("if-none-match", etag).send().await.unwrap();
     assert_eq!(cached.status(), 304);
-    assert_eq!(eu.received().len(), 2);
+    assert_eq!(eu.received().iter().filter(|call| call.uri.path() != "/v1/brands").count(), 2);
     let compressed = gateway.get("/films/mov_1").header("accept-encoding", "gzip").send().await.unwrap();
     assert_eq!(header(&compressed, "content-encoding"), "gzip");
     assert!(compressed.bytes().await.unwrap().starts_with(&[0x1f, 0x8b]));

@@ -23,17 +23,16 @@ export function matchRoute(address: string): { route: Route; id: string } {
   const exact = routes[path];
   if (exact) return { route: exact, id: '' };
   const slash = path.lastIndexOf('/');
-  const id = path.slice(slash + 1);
+  const id = path.split(/[/-]/).at(-1)!;
   return { route: (id && routes[`${path.slice(0, slash)}/{id}`]) || routes['*']!, id };
 }
 
 /** Returns the responses as a JSON data block, which content security policies allow. Failed requests are omitted. */
 export async function preloadScript(gateway: string, route: Route, id: string): Promise<string> {
   const templates = route.preload ?? [];
-  const region = templates.some(template => template.includes('{region}')) ? await regionOf(gateway) : '';
   const answers = await Promise.all(
     templates.map(async template => {
-      const path = template.replaceAll('{id}', encodeURIComponent(id)).replaceAll('{region}', region);
+      const path = template.replaceAll('{id}', encodeURIComponent(id));
       try {
         const response = await fetch(gateway + path, { signal: AbortSignal.timeout(1000) });
         return response.ok ? [[path, await response.json()]] : [];
@@ -54,9 +53,4 @@ export async function regionOrigins(gateway: string): Promise<string[]> {
   const response = await fetch(`${gateway}/v1/regions`, { signal: AbortSignal.timeout(10_000) }).catch(() => undefined);
   const { items } = (response?.ok ? await response.json() : { items: [] }) as { items: { url: string }[] };
   return items.map(({ url }) => new URL(url).origin);
-}
-
-async function regionOf(gateway: string): Promise<string> {
-  const response = await fetch(`${gateway}/v1/regions/nearest`).catch(() => undefined);
-  return response?.ok ? ((await response.json()) as { region: string }).region : '';
 }

@@ -13,6 +13,9 @@ use super::store::{FullState, continue_after, head, version};
 use crate::fault::Result;
 use crate::{companies, db, keys, movies, person_keys, policy};
 
+/// With its logo and texts, a shop can have almost a megabyte.
+const SHOPS_IN_BATCH: i64 = 16;
+
 /// Updates in order, and the position up to which they are complete.
 pub struct Batch {
     pub updates: Vec<Update>,
@@ -58,6 +61,11 @@ pub async fn read(
         let films = movies::store::changed_after(&tx, after, limit).await?;
         cap_position(&mut up_to, &films, limit);
         updates.extend(films);
+    }
+    if wanted.companies {
+        let shops = companies::shop::changed_after(&tx, after, SHOPS_IN_BATCH).await?;
+        cap_position(&mut up_to, &shops, SHOPS_IN_BATCH);
+        updates.extend(shops);
     }
     let sql = "SELECT name, position FROM feed_wholes WHERE position > $1";
     for row in db::rows(&tx, sql, &[&after]).await? {

@@ -145,7 +145,7 @@ pub async fn continue_after(pool: &Pool, known: i64) -> Result<()> {
     }
     tracing::error!(known, forgotten, "the database has lost changes; the feed sends everything again");
     db::run(&tx, "UPDATE feed_head SET position = $1", &[&position]).await?;
-    for table in ["revocations", "movies"] {
+    for table in ["revocations", "movies", "shops"] {
         let rows: i64 = db::one(&tx, &format!("SELECT count(*) FROM {table}"), &[]).await?.get(0);
         let last = allocate_positions(&tx, usize::try_from(rows).unwrap_or(0)).await?;
         let sql = format!(

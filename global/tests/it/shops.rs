@@ -8,17 +8,17 @@ use migrations::testing::TestPostgres;
 use reqwest::Method;
 use serde_json::json;
 
-use crate::companies::{announce, new_company};
+use crate::companies::{announce, grant, invalid, new_company};
 use crate::support::mails::mails;
 use crate::support::{Service, config, eventually, start};
 
 #[tokio::test]
-async fn everybody_reads_a_shop_and_only_its_current_version_is_replaced() {
+async fn a_shop_is_checked_and_only_its_current_version_is_replaced() {
     let (_postgres, s) = start().await;
     let root = s.token("root").await;
     let company = new_company(&s, &root).await;
-    let (path, brand) = (format!("/v1/companies/{company}/shop"), format!("/v1/companies/{company}/brand"));
-    let read = async |path: &str| s.send(s.request(Method::GET, path, None)).await.expect(200);
+    let path = format!("/v1/companies/{company}/shop");
+    let read = async |path: &str| s.get(path, &root).await.expect(200);
     let empty = read(&path).await;
     assert_eq!((&empty.body["version"], &empty.body["terms"]), (&json!(0), &json!(null)));
 
@@ -27,8 +27,19 @@ async fn everybody_reads_a_shop_and_only_its_current_version_is_replaced() {
     announce(&s, 3, &[]).await;
     s.sign_up("ann").await;
     s.put(&path, &s.token("ann").await, shop.clone()).await.problem(403, "forbidden");
-    for (field, value) in [("colour", "red"), ("colour", "#12345;"), ("name", "a\nb"), ("terms", "a\u{1b}b")]
-    {
+    for (field, value) in [
+        ("host", "lux.example/x"),
+        ("host", "lux.example:8443"),
+        ("host", "a@lux.example"),
+        ("host", "192.0.2.1"),
+        ("host", "localhost"),
+        ("sender", "a@lux.example\r\nBcc: b@lux.example"),
+        ("reply_to", "a@lux.example, b@lux.example"),
+        ("colour", "red"),
+        ("colour", "#12345;"),
+        ("name", "a\nb"),
+        ("terms", "a\u{1b}b"),
+    ] {
         let refused = s.put(&path, &root, json!({field: value})).await.problem(422, "invalid-request");
         assert_eq!(refused.body["errors"][0]["field"], field);
     }
@@ -36,12 +47,47 @@ async fn everybody_reads_a_shop_and_only_its_current_version_is_replaced() {
     s.send(replace()).await.expect(200);
     s.send(replace()).await.problem(412, "precondition-failed");
     assert_eq!(read(&path).await.body["terms"], "# Tickets\nAre <i>text</i>.");
-    let expected =
-        json!({"company_id": company, "name": "<b>Lux</b>", "colour": "#0b6e4f", "texts": ["terms"]});
-    assert_eq!(read(&brand).await.body, expected);
-    s.get(&format!("/v1/companies/{}/brand", common::CompanyId::new()), &root)
-        .await
-        .problem(404, "not-found");
+    let stored = read(&path).await;
+    assert_eq!([stored.text("name"), stored.text("colour")], ["<b>Lux</b>", "#0b6e4f"]);
+    invalid(s.put(&path, &root, json!({"name": "Lux", "logo": "PHN2Zy8+"})).await, "logo");
+    s.get(&format!("/v1/companies/{}/shop", common::CompanyId::new()), &root).await.problem(404, "not-found");
+}
+
+#[tokio::test]
+async fn a_host_and_a_sender_need_an_admin_and_belong_to_one_company() {
+    let postgres = TestPostgres::shared();
+    let url = postgres.create_migrated("global", Schema::Global).await;
+    let mail = MailConfig { link_url: "https://all.example".into(), ..MailConfig::default() };
+    let s = Service::start(global::Config { mail, ..config(&url) }).await;
+    announce(&s, 3, &[]).await;
+    let root = s.token("root").await;
+    let (lux, rex) = (new_company(&s, &root).await, new_company(&s, &root).await);
+    let olga = s.sign_up("olga").await;
+    s.put(&format!("/v1/users/{olga}/roles"), &root, json!([grant("owner", &lux)])).await.expect(200);
+    let owner = s.token("olga").await;
+    let put = async |company: &str, token: &str, confirm: bool, body: &serde_json::Value| {
+        s.put(&format!("/v1/companies/{company}/shop?confirm={confirm}"), token, body.clone()).await
+    };
+    let wanted = json!({"host": "https://Bücher.example/", "sender": "Tickets@lux.example"});
+    let asked = put(&lux, &owner, false, &wanted).await.expect(200);
+    assert_eq!(asked.body["confirmed"], json!({"host": null, "sender": null}));
+    put(&lux, &owner, true, &wanted).await.problem(403, "forbidden");
+    put(&rex, &owner, false, &wanted).await.problem(403, "forbidden");
+    // Asking for a name keeps nobody else from getting it.
+    put(&rex, &root, false, &wanted).await.expect(200);
+    let host = "xn--bcher-kva.example";
+    let confirmed = put(&lux, &root, true, &wanted).await.expect(200);
+    assert_eq!(confirmed.body["confirmed"], json!({"host": host, "sender": "tickets@lux.example"}));
+    for (field, value) in [
+        ("host", host),
+        ("host", "ALL.example."),
+        ("sender", "tickets@LUX.example"),
+        ("sender", "no-reply@marquee.example"),
+    ] {
+        invalid(put(&rex, &root, true, &json!({field: value})).await, field);
+    }
+    let changed = put(&lux, &owner, false, &json!({"host": "new.example"})).await.expect(200);
+    assert_eq!(changed.body["confirmed"], json!({"host": host, "sender": null}));
 }
 
 #[tokio::test]

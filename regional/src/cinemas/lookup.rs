@@ -1,6 +1,9 @@
 //! What other features ask about the cinemas of all regions.
 
+use std::collections::BTreeMap;
+
 use common::{CinemaId, CompanyId, Problem};
+use uuid::Uuid;
 
 use super::model::Cinema;
 use super::store;
@@ -37,4 +40,21 @@ pub async fn of_company(app: &App, company: CompanyId) -> Result<Vec<CinemaId>, 
     let rows = client.query(&statement, &[&company.0]).await.map_err(db_failed)?;
     let own = rows.iter().filter(|row| store::company(app, row) == company);
     Ok(own.map(|row| CinemaId(row.get("id"))).collect())
+}
+
+/// The cinemas to which the parameter `company_id` limits a list.
+pub async fn filter_of(app: &App, company: Option<CompanyId>) -> Result<Option<Vec<Uuid>>, Problem> {
+    let Some(company) = company else { return Ok(None) };
+    Ok(Some(of_company(app, company).await?.iter().map(|cinema| cinema.0).collect()))
+}
+
+/// The cinemas of every company that has some, sorted by id.
+pub async fn by_company(app: &App) -> Result<BTreeMap<CompanyId, Vec<CinemaId>>, Problem> {
+    let select =
+        "SELECT id, company_id FROM cinemas LEFT JOIN cinema_companies ON cinema_id = id ORDER BY id";
+    let mut cinemas = BTreeMap::<_, Vec<_>>::new();
+    for row in app.db().await?.query(select, &[]).await.map_err(db_failed)? {
+        cinemas.entry(store::company(app, &row)).or_default().push(CinemaId(row.get("id")));
+    }
+    Ok(cinemas)
 }

@@ -17,7 +17,7 @@ use utoipa_axum::routes;
 
 pub use self::hall_settings::HallSettings;
 pub use self::http::created_at;
-pub use self::lookup::{company_of, find, of_company};
+pub use self::lookup::{by_company, company_of, filter_of, find, of_company};
 pub use self::profile::{Profile, ShowDefaults};
 pub use self::store::{profile_of, update_search_keys};
 use crate::app::App;

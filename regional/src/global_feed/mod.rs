@@ -227,6 +227,7 @@ impl RegionFollower {
                     keep_revocation(&transaction, &revocation, now).await?;
                 }
                 Some(Kind::Companies(set)) => crate::companies::store::put(&transaction, &set).await?,
+                Some(Kind::Shop(shop)) => crate::brands::put(&transaction, &shop, update.position).await?,
                 Some(Kind::Movie(movie)) => movies.push(keep_movie(&transaction, movie)),
                 _ => {}
             }

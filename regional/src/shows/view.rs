@@ -11,7 +11,7 @@ use show::{SaleEnds, Screening, SeatType, Show, ShowFormat, ShowStatus, Terms, V
 use utoipa::ToSchema;
 
 /// A show that starts before this local hour belongs to the previous business day.
-const BUSINESS_DAY_BEGINS_HOUR: i8 = 6;
+pub(super) const BUSINESS_DAY_BEGINS_HOUR: i8 = 6;
 
 #[derive(Clone, Debug, Serialize, ToSchema)]
 pub struct ShowView {
@@ -48,6 +48,9 @@ pub struct ShowView {
     /// In the cinema's time zone, with its offset.
     #[schema(example = "2026-11-21T20:15:00+01:00")]
     pub starts_at_local: String,
+    /// The start with which the show was created. Absent unless it has been rescheduled; lists may omit it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub original_starts_at: Option<Timestamp>,
     /// How much later than `starts_at` the show begins. Absent if it is on time.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = 10)]
@@ -174,6 +177,7 @@ impl ShowView {
             interval_min: details.interval_min,
             cleaning_min: details.cleaning_min,
             starts_at: show.starts_at,
+            original_starts_at: (facts.starts_at != show.starts_at).then_some(facts.starts_at),
             starts_at_local: local_text(show.starts_at, &facts.time_zone),
             delay_min,
             expected_start_local: delay_min.map(|_| local_text(show.begins_at(), &facts.time_zone)),

@@ -1,9 +1,11 @@
 // Navigation and footer of every page.
 
 import { type Visitor, visitor } from '../api/session.ts';
-import { chooseLanguage, type Language, language, languages } from '../text/language.ts';
+import { chooseLanguage, type Language, language, languages, staffLanguages } from '../text/language.ts';
 import { ui } from '../text/ui.ts';
 import { useStore } from './hooks.ts';
+import { LegalLinks } from './legal-links.tsx';
+import { shop } from './shop.ts';
 
 const Link = ({ to, children }: { to: string; children: string }) => (
   <a href={to} aria-current={location.pathname === to ? 'page' : undefined}>
@@ -44,19 +46,21 @@ export function signInAddress(): string {
 
 export const Footer = () => (
   <>
-    <p>{ui.claim}</p>
+    {shop.texts.length ? <LegalLinks /> : <p>{ui.claim}</p>}
     <p class="languages">
-      {(Object.keys(languages) as Language[]).map(code => (
-        <button
-          key={code}
-          type="button"
-          lang={code}
-          aria-pressed={code === language}
-          onClick={() => chooseLanguage(code)}
-        >
-          {languages[code]}
-        </button>
-      ))}
+      {(Object.keys(/^\/(staff|operator)/.test(location.pathname) ? staffLanguages : languages) as Language[]).map(
+        code => (
+          <button
+            key={code}
+            type="button"
+            lang={code}
+            aria-pressed={code === language}
+            onClick={() => chooseLanguage(code)}
+          >
+            {languages[code]}
+          </button>
+        ),
+      )}
     </p>
   </>
 );

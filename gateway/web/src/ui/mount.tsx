@@ -4,6 +4,7 @@ import { type ComponentType, render } from 'preact';
 
 import { resume } from '../api/session.ts';
 import { Footer, Navigation } from './frame.tsx';
+import { shop } from './shop.ts';
 import { Toasts } from './toast.tsx';
 import { Waiting } from './waiting.tsx';
 
@@ -31,8 +32,8 @@ export function mountWithoutSession(Page: ComponentType): void {
 }
 
 export function setTitle(title: string): void {
-  document.title = `${title} – Marquee`;
+  document.title = `${title} – ${shop.name}`;
 }
 
-/** The `{id}` of the page's address. */
-export const idInAddress = () => decodeURIComponent(location.pathname.split('/').at(-1)!);
+/** The `{id}` of the page's address, without the words before it. */
+export const idInAddress = () => decodeURIComponent(location.pathname.split(/[/-]/).at(-1)!);

@@ -3,9 +3,9 @@ import { test } from 'node:test';
 
 import type { Film } from '../../src/api/types.ts';
 import { businessDay } from '../../src/ui/business-day.ts';
-import { here, list, post, put, until } from './api.ts';
+import { here, list, post, until } from './api.ts';
 import { check } from './axe.ts';
-import { visit, visitAs, workAt } from './browser.ts';
+import { visitAs, workAt } from './browser.ts';
 import { now } from './clock.ts';
 import { dayIn, newAddress, newCinema, newShow, sell, unique } from './fixtures.ts';
 
@@ -47,36 +47,4 @@ void test('a figure leads to its bookings, a distributor gets a schedule, and ow
   await dialog.getByRole('button', { name: 'Paid out' }).click();
   await dialog.waitFor({ state: 'detached' });
   await page.getByRole('link', { name: reference }).waitFor({ state: 'detached' });
-});
-
-void test('customers see a shop’s name, colour and legal texts, and all of them stay text', async () => {
-  const company = await post('/v1/companies', { name: unique('Northern Lights') });
-  const cinema = await newCinema('Aurora', here, { company_id: company.id });
-  const office = await visitAs('admin', '/staff/shop');
-  await workAt(office, cinema);
-  const [name, terms] = ['<i>Aurora</i> & Co', '<img src=x onerror=alert(1)> No refunds.'];
-  const fillAndSave = async (colour: string) => {
-    await office.getByLabel('Name of the shop').fill(name);
-    await office.getByLabel('Terms').fill(`# Tickets\n${terms}`);
-    await office.getByLabel('Colour', { exact: true }).fill(colour);
-    await office.keyboard.press('Enter');
-  };
-  await office.locator(`select[name=company] option[value="${company.id}"]:checked`).waitFor({ state: 'attached' });
-  await fillAndSave('snow');
-  await office.getByText('Enter # and six digits').waitFor();
-  await check(office, '/staff/shop');
-  await put(`/v1/companies/${company.id}/shop`, { name: 'A colleague’s' });
-  await fillAndSave('fff');
-  await office.getByRole('alert').getByRole('button').click();
-  await until(async () => (await office.getByLabel('Name of the shop').inputValue()) === 'A colleague’s');
-  await fillAndSave('fff');
-  await office.getByRole('link', { name: 'View as a customer' }).waitFor();
-
-  const page = await visit(`/cinemas/${cinema.id}`);
-  await page.getByRole('link', { name }).waitFor();
-  assert.match(await page.evaluate(() => document.documentElement.style.getPropertyValue('--accent')), /#ffffff\)$/);
-  await page.getByRole('link', { name: 'Terms' }).click();
-  await page.getByRole('heading', { name: 'Tickets' }).waitFor();
-  await page.getByText(terms).waitFor();
-  await check(page, '/legal');
 });

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
 import { blocksOf } from '../../src/customer/legal/blocks.ts';
-import { accentOf, BACKGROUNDS, contrast, propertiesOf } from '../../src/customer/shop/colours.ts';
+import { accentOf, BACKGROUNDS, contrast, propertiesOf } from '../../src/staff/shop/colours.ts';
 import { choiceIn, compared, daysOf, faultOf, queryOf } from '../../src/staff/reports/periods.ts';
 import { seatsOf } from '../../src/staff/reports/seats.ts';
 import type { ShowOccupancy } from '../../src/staff/reports/types.ts';

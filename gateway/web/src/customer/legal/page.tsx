@@ -7,18 +7,12 @@ import { legal as text } from '../../text/legal.ts';
 import { useLoad } from '../../ui/hooks.ts';
 import { idInAddress, mount, setTitle } from '../../ui/mount.tsx';
 import { ProblemPage } from '../../ui/problem.tsx';
-import { wear } from '../shop/brand.ts';
 import { blocksOf } from './blocks.ts';
 
 function Legal() {
-  const {
-    data: shop,
-    problem,
-    reload,
-  } = useLoad(() => read('/v1/companies/{id}/shop', { path: { id: idInAddress() } }));
+  const { data: shop, problem, reload } = useLoad(() => read('/v1/brands/{id}', { path: { id: idInAddress() } }));
   useEffect(() => {
     if (!shop) return;
-    wear(shop);
     document.getElementById(location.hash.slice(1))?.scrollIntoView();
   }, [shop]);
   if (!shop) return problem ? <ProblemPage problem={problem} retry={reload} /> : <div class="loading" />;

@@ -1,22 +1,24 @@
-// The name, the colour and the legal texts of a company's shop.
+// The look, the addresses and the legal texts of a company's shop.
 
 import { useState } from 'preact/hooks';
 
 import { call } from '../../api/client.ts';
+import { allPages } from '../../api/pages.ts';
 import type { components } from '../../api/schema.d.ts';
 import { visitor } from '../../api/session.ts';
 import type { Cinema } from '../../api/types.ts';
-import { isColour, propertiesOf } from '../../customer/shop/colours.ts';
 import { legal } from '../../text/legal.ts';
 import { shop as text } from '../../text/shop.ts';
 import { useLoad } from '../../ui/hooks.ts';
 import { toast } from '../../ui/toast.tsx';
-import { SelectField, TextArea, TextField } from '../frame/fields.tsx';
-import { Form, ifMatch, invalid, useForm } from '../frame/form.tsx';
-import { allPages } from '../frame/lists.ts';
+import { CheckField, SelectField, TextArea, TextField } from '../frame/fields.tsx';
+import { Form, type FormState, ifMatch, invalid, useForm } from '../frame/form.tsx';
 import { mountOffice } from '../frame/staff-page.tsx';
 import { Loaded, PageHead } from '../frame/table.tsx';
 import { useUnsaved } from '../frame/use-unsaved.ts';
+import { isColour } from './colours.ts';
+import { LogoField } from './logo.tsx';
+import { Preview } from './preview.tsx';
 
 type Shop = components['schemas']['Shop'];
 
@@ -64,9 +66,14 @@ function OfCompany({ id }: { id: string }) {
   return <Loaded of={useLoad(load)}>{shop => <ShopForm loaded={shop} load={load} />}</Loaded>;
 }
 
-const valuesOf = ({ name, colour, terms, privacy, imprint }: Shop) => ({
+const valuesOf = ({ name, colour, logo, host, sender, reply_to, terms, privacy, imprint }: Shop) => ({
   name: name ?? '',
   colour: colour ?? '',
+  logo: logo ?? '',
+  host: host ?? '',
+  sender: sender ?? '',
+  reply_to: reply_to ?? '',
+  confirm: false,
   terms: terms ?? '',
   privacy: privacy ?? '',
   imprint: imprint ?? '',
@@ -81,19 +88,25 @@ const colourOf = (typed: string) =>
 
 function ShopForm({ loaded, load }: { loaded: Shop; load: () => Promise<Shop> }) {
   const [shop, setShop] = useState(loaded);
-  const form = useForm(valuesOf(loaded), async values => {
+  const form: FormState<ReturnType<typeof valuesOf>> = useForm(valuesOf(loaded), async ({ confirm, ...values }) => {
     const body = { ...values, colour: colourOf(values.colour) };
     if (body.colour && !isColour(body.colour)) throw invalid('colour', text.badColour);
     const path = { id: shop.company_id };
-    setShop(await call('put', '/v1/companies/{id}/shop', { path, body, headers: ifMatch(shop.version) }));
+    const request = { path, query: { confirm }, body, headers: ifMatch(shop.version) };
+    show(await call('put', '/v1/companies/{id}/shop', request));
     toast(text.saved);
   });
   useUnsaved(form.isChanged);
-  const loadTheirs = async () => {
-    const theirs = await load();
-    setShop(theirs);
-    form.setAll(valuesOf(theirs));
+  const show = (stored: Shop) => {
+    setShop(stored);
+    form.setAll(valuesOf(stored));
   };
+  const loadTheirs = async () => show(await load());
+  const unconfirmed = (['host', 'sender'] as const)
+    .filter(name => form.values[name].trim() && form.values[name] !== shop.confirmed[name])
+    .map(name => form.values[name])
+    .join(', ');
+  const isAdmin = visitor.value?.roles.some(({ role, company_id }) => role === 'admin' && !company_id);
   const colour = colourOf(form.values.colour);
   const hasTexts = !!(shop.terms ?? shop.privacy ?? shop.imprint);
   return (
@@ -102,6 +115,7 @@ function ShopForm({ loaded, load }: { loaded: Shop; load: () => Promise<Shop> })
         <section class="panel">
           <h2>{text.look}</h2>
           <TextField label={text.name} hint={text.nameHint} maxLength={60} {...form.field('name')} />
+          <LogoField {...form.field('logo')} />
           <div class="colour">
             <TextField label={text.colour} hint={text.colourHint} spellcheck={false} {...form.field('colour')} />
             <input
@@ -111,15 +125,21 @@ function ShopForm({ loaded, load }: { loaded: Shop; load: () => Promise<Shop> })
               onInput={event => form.set('colour', event.currentTarget.value)}
             />
           </div>
-          <div class="previews" style={propertiesOf(colour)}>
-            {(['light', 'dark'] as const).map(scheme => (
-              <div key={scheme} role="img" aria-label={text.schemes[scheme]} style={{ colorScheme: scheme }}>
-                <strong>{form.values.name.trim() || 'Marquee'}</strong>
-                <span class="link">{legal.texts.terms}</span>
-                <span class="button primary">{text.sampleButton}</span>
-              </div>
-            ))}
-          </div>
+          <Preview name={form.values.name.trim() || 'Marquee'} colour={colour} logo={form.values.logo} />
+        </section>
+        <section class="panel">
+          <h2>{text.addresses}</h2>
+          <TextField
+            label={text.host}
+            hint={text.hostHint(location.hostname)}
+            inputMode="url"
+            spellcheck={false}
+            {...form.field('host')}
+          />
+          <TextField label={text.sender} hint={text.senderHint} type="email" {...form.field('sender')} />
+          <TextField label={text.replyTo} hint={text.replyToHint} type="email" {...form.field('reply_to')} />
+          {unconfirmed && <p class="notice">{text.unconfirmed(unconfirmed)}</p>}
+          {unconfirmed && isAdmin && <CheckField label={text.confirm} {...form.field('confirm')} />}
         </section>
         <section class="panel">
           <h2>{text.legal}</h2>

@@ -42,7 +42,7 @@ function probes(cinema: Cinema): Record<Step, () => Promise<boolean>> {
     },
     mail: async () => wasTried('mail') || (await call('get', '/v1/mail')).delivery === 'smtp',
     legal: async () =>
-      (await call('get', '/v1/companies/{id}/brand', { path: { id: cinema.company_id } })).texts.length === LEGAL_TEXTS,
+      (await call('get', '/v1/brands/{id}', { path: { id: cinema.company_id } })).texts.length === LEGAL_TEXTS,
   };
 }
 

@@ -1,4 +1,4 @@
-// Derives the accent colours of the pages from a shop's one colour. Pure functions.
+// Derives the accent colours for the preview, as common/src/brand/colour.rs does for customers.
 //
 // Invariant: whatever the colour, the accent has a contrast of 3:1 with the page, and text on it 4.5:1 (WCAG 2.2).
 
