@@ -96,17 +96,27 @@ async fn answer(app: &App, info: RequestInfo<'_>, mut request: Request) -> Resul
         // Boxed, so that the future of every other request stays small.
         return Box::pin(fanout::search::reservations(app, &info, request)).await;
     }
+    if info.pattern == fanout::own_data::PATH && request.method() == Method::GET {
+        return Box::pin(fanout::own_data::download(app, info, request)).await;
+    }
     let near = route.map_or(Near::Nothing, |route| route.near);
     if near == Near::Nothing || request.method() != Method::GET || request.headers().contains_key(&REGION) {
         return forward(app, info, request).await;
     }
     let query = request.uri().query().unwrap_or_default();
-    let point = form_urlencoded::parse(query.as_bytes()).find(|(name, _)| name == "near");
-    let point = point.map(|(_, point)| point.into_owned());
+    let parameter = |wanted: &str| {
+        let found = form_urlencoded::parse(query.as_bytes()).find(|(name, _)| name == wanted);
+        found.map(|(_, value)| value.into_owned())
+    };
+    let (point, all_regions) = (parameter("near"), parameter("all_regions"));
     match (point, near) {
         (Some(_), Near::AllRegions) => {
             let (parts, _) = request.into_parts();
             fanout::cinemas(app, &info, &parts.uri, parts.headers).await
+        }
+        (None, Near::NearestRegion) if all_regions.as_deref() == Some("true") => {
+            let (parts, _) = request.into_parts();
+            Box::pin(fanout::shows(app, &info, &parts.uri, parts.headers)).await
         }
         (Some(point), _) => {
             let region = nearest::serving(app, &point).map(|region| region.name.as_str());

@@ -16,6 +16,8 @@ mod database_contact;
 mod db;
 mod fault;
 mod feed;
+mod gifts;
+pub mod health;
 mod jwks;
 mod keys;
 mod language;
@@ -46,6 +48,7 @@ use common::proto::audit::audit_log_server::AuditLogServer;
 use common::proto::feed::companies_server::CompaniesServer;
 use common::proto::feed::customers_server::CustomersServer;
 use common::proto::feed::feed_server::FeedServer;
+use common::proto::notices::gifts_server::GiftsServer;
 use common::proto::notices::guests_server::GuestsServer;
 use common::proto::notices::notices_server::NoticesServer;
 use common::seal::SealingKey;
@@ -55,8 +58,10 @@ use tokio_util::task::TaskTracker;
 use tonic::transport::Server;
 use tonic::transport::server::TcpIncoming;
 
+pub use accounts::first_admin::has_admin;
 pub use config::{BootstrapAdmin, Config};
 pub use mail::MailConfig;
+pub use mail::letter::send_letter;
 pub use master_key::reseal;
 pub use passwords::Argon2Config;
 pub use policy::rights::PERMISSIONS;
@@ -137,6 +142,7 @@ async fn serve(config: Config, needs: [Dependency; 3], stop: CancellationToken) 
         .add_service(CompaniesServer::new(companies::regions::Server { app: app.clone(), tls: tls.clone() }))
         .add_service(CustomersServer::new(customers::Server { app: app.clone(), tls: tls.clone() }))
         .add_service(AuditLogServer::new(audit))
+        .add_service(GiftsServer::new(gifts::Server { app: app.clone(), tls: tls.clone(), mail_enabled }))
         .add_service(GuestsServer::new(guests))
         .add_service(NoticesServer::new(notices))
         .serve_with_incoming_shutdown(incoming, inner.clone().cancelled_owned());

@@ -28,6 +28,8 @@ pub enum Channel {
     OrderMail,
     /// Mails with new links to tickets.
     LinksMail,
+    /// Gift cards for someone other than their buyer.
+    GiftMail,
     /// Invitations to a team.
     InvitationMail,
     /// Mails with which a manager tries the set-up.
@@ -61,6 +63,7 @@ impl Channel {
             Self::OrderMail => "order",
             Self::LinksMail => "links",
             Self::InvitationMail => "invitation",
+            Self::GiftMail => "gift",
             Self::TestMail => "test",
             Self::Sms => "sms",
         }
@@ -86,7 +89,7 @@ impl Channel {
                 network: allowance(100, 20.0),
             },
             // A new cinema invites its whole staff at once.
-            Self::InvitationMail => Limits {
+            Self::InvitationMail | Self::GiftMail => Limits {
                 recipient: allowance(5, 3600.0),
                 account: allowance(50, 300.0),
                 network: allowance(100, 120.0),
@@ -238,6 +241,7 @@ fn too_many(channel: Channel, pause: Duration) -> Problem {
         | Channel::LinksMail
         | Channel::TestMail
         | Channel::InvitationMail
+        | Channel::GiftMail
         | Channel::FreeOrderMail => "too many mails were requested; wait before you request another",
     };
     let mut problem = Problem::new(StatusCode::TOO_MANY_REQUESTS, "too-many-messages", detail);

@@ -8,6 +8,7 @@
 //! is the same in all regions.
 
 mod digests;
+mod person_key;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;

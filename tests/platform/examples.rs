@@ -186,6 +186,7 @@ async fn sell(examples: &mut Examples, world: &World, admin: &Client, show: &str
     let unpaid = text(&examples.send(&customer, "create_reservation", show, &[]).await, "id");
     examples.send(&customer, "change_reservation", &unpaid, &[]).await;
     let cinema = text(&admin.get(&format!("/v1/shows/{show}")).await.ok(200), "cinema_id");
+    examples.send(&customer, "order_gift_card", &cinema, &[]).await;
     examples.send(admin, "issue_gift_card", &cinema, &[]).await;
     let code = text(&examples.send(admin, "issue_voucher", &cinema, &[]).await, "code");
     examples.send(&customer, "look_up_gift_code", "", &[("cinema_id", &cinema), ("code", &code)]).await;
@@ -262,10 +263,15 @@ async fn use_till(examples: &mut Examples, world: &World, admin: &Client, show: 
 
 async fn use_account(examples: &mut Examples, world: &World) {
     let anonymous = world.gateway(REGION);
+    // This platform has its admin, so the example can succeed only in `tests/server`.
+    for request in examples.requests(&anonymous, "create_first_admin", "", &[]) {
+        request.await.problem(422, "invalid-setup-token");
+    }
     examples.send(&anonymous, "sign_up", "", &[]).await;
     let token = mailed_token(world, "verify").await;
     examples.send(&anonymous, "verify_email", "", &[("token", &token)]).await;
     let user = signed_in(&anonymous, &examples.send(&anonymous, "create_token", "", &[]).await);
+    wait_for_seats(examples, world, &user).await;
     examples.send(&user, "update_me", "", &[]).await;
     let code = from_messages(world, "sms", |message| {
         let message = text(&serde_json::from_str(message).ok()?, "text");
@@ -279,6 +285,16 @@ async fn use_account(examples: &mut Examples, world: &World) {
     examples.send(&anonymous, "reset_password", "", &[("token", &token)]).await;
     let user = signed_in(&anonymous, &examples.send(&anonymous, "create_token", "", &[]).await);
     examples.send(&user, "delete_me", "", &[]).await;
+}
+
+/// `user` has a confirmed address.
+async fn wait_for_seats(examples: &mut Examples, world: &World, user: &Client) {
+    let (admin, show) = (world.staff("admin", None).await, fixtures::new_show(world, REGION, 1, 2).await.id);
+    fixtures::buy(&admin, &show, &["A1"]).await;
+    examples.send(user, "join_waiting_list", &show, &[]).await;
+    examples.send(&admin, "change_waiting_list", &show, &[]).await;
+    // Later journeys must not choose this show.
+    examples.send(&admin, "cancel_show", &show, &[]).await;
 }
 
 /// With accounts of its own, since other journeys sign in without a code.

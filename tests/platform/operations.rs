@@ -318,6 +318,7 @@ async fn whole_region(world: &World) {
     let (paid, _) = fixtures::buy(&customer, &show.id, &["A1"]).await;
     let held = fixtures::reserve(&customer, &show.id, &["A2"]).await;
     let counter = Counter::prepare(world, &show).await;
+    let gift = crate::gift_orders::GiftOrder::begin(world, &show.cinema).await;
     let owner = fixtures::owner(world, &show.id).await;
     let path = format!("/v1/shows/{}/seats", show.id);
     let owners_map = async || {
@@ -361,6 +362,7 @@ async fn whole_region(world: &World) {
     taken.problem(409, "seats-unavailable");
     assert_eq!(fixtures::reservation_now(&customer, &text(&paid, "id")).await, paid);
     let shift = counter.work_a_shift().await;
+    gift.finish(world).await;
 
     step(&format!("starts all of {owner} again: its gateway sells shows that another region owns"));
     start(world, &owner, None).await;

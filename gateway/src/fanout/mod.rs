@@ -1,10 +1,12 @@
-//! Lists over all regions (`GET /v1/reservations`, `/v1/payments`, `/v1/owed-money` and `/v1/cinemas?near=`). The gateway queries all
+//! Lists over all regions (`GET /v1/reservations`, `/v1/payments`, `/v1/owed-money`, `/v1/cinemas?near=` and
+//! `/v1/shows?all_regions=true`). The gateway queries all
 //! regions concurrently and reports those that do not respond in time instead of waiting for them. Of the items it reads
 //! only the position in the list.
 //!
 //! The doc comments of the handlers and of [`PageOfAllRegions`] are the descriptions in the public OpenAPI document.
 
 mod merge;
+pub mod own_data;
 pub mod search;
 
 use std::sync::Arc;
@@ -33,7 +35,7 @@ use crate::identity::Caller;
 use crate::proxy::{self, RequestInfo};
 use crate::stand_in::{self, Home};
 use crate::upstream::{CallError, OutgoingRequest, Upstream};
-use merge::{ByDistance, ByTime, Cursor, Item, Position, RegionItems};
+use merge::{ByDistance, ByStart, ByTime, Cursor, Item, Position, RegionItems};
 
 const MAX_PAGE_BYTES: usize = 8 * 1024 * 1024;
 /// How many pages of a region are read to find the cursor's position again, which new items push to later pages.
@@ -170,7 +172,27 @@ pub async fn cinemas(
     uri: &Uri,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let query = ListQuery::<ByDistance>::parse(app, "/v1/cinemas", ListedBy::Home, uri)?;
+    public_list::<ByDistance>(app, info, "/v1/cinemas", uri, headers).await
+}
+
+/// `GET /v1/shows?all_regions=true`: the shows of all regions, earliest first.
+pub async fn shows(
+    app: &App,
+    info: &RequestInfo<'_>,
+    uri: &Uri,
+    headers: HeaderMap,
+) -> Result<Response, Problem> {
+    public_list::<ByStart>(app, info, "/v1/shows", uri, headers).await
+}
+
+async fn public_list<P: Position>(
+    app: &App,
+    info: &RequestInfo<'_>,
+    path: &'static str,
+    uri: &Uri,
+    headers: HeaderMap,
+) -> Result<Response, Problem> {
+    let query = ListQuery::<P>::parse(app, path, ListedBy::Home, uri)?;
     let conditions = Conditions::of(&headers);
     let (id, trace) = (&info.context.id, &info.context.trace);
     let mut response = match query_all(app, &query, &info.caller, id, trace, headers).await? {

@@ -216,6 +216,36 @@ async fn cinemas_and_shows_near_a_point_are_found_in_every_region() {
     assert_eq!((ids(&incomplete).len(), &incomplete["incomplete_regions"]), (2, &json!(["eu"])));
 }
 
+/// A region whose shows of the genre "drama" start at these hours.
+async fn dramas(name: &'static str, hours: &'static [u8]) -> FakeService {
+    FakeService::start(move |request, _| {
+        let is_drama = parameter(request, "genre").is_some_and(|genre| genre == "drama");
+        let show =
+            |h: &u8| json!({"id": format!("{name}{h}"), "starts_at": format!("2026-12-28T{h}:00:00Z")});
+        let items: Vec<Value> = hours.iter().filter(|_| is_drama).map(show).collect();
+        support::json(200, &json!({"items": items, "next_cursor": null}))
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_search_of_shows_merges_all_regions_by_start() {
+    let (us, eu) = (dramas("us", &[11, 20]).await, dramas("eu", &[14, 20, 22]).await);
+    let gateway = TestGateway::start(config(&[("us", us.url()), ("eu", eu.url())]).await).await;
+    let search = async |more: &str| -> Value {
+        let path = format!("/v1/shows?genre=drama&limit=3&all_regions={more}");
+        gateway.get(&path).send().await.unwrap().json().await.unwrap()
+    };
+    let first = search("true").await;
+    assert_eq!(ids(&first), ["us11", "eu14", "eu20"]);
+    let rest = search(&format!("true&cursor={}", first["next_cursor"].as_str().unwrap())).await;
+    assert_eq!((ids(&rest), &rest["next_cursor"]), (vec!["us20", "eu22"], &Value::Null));
+    assert_eq!(ids(&search("false").await), ["us11", "us20"]);
+    eu.stop().await;
+    let incomplete = search("true").await;
+    assert_eq!((ids(&incomplete), &incomplete["incomplete_regions"]), (vec!["us11", "us20"], &json!(["eu"])));
+}
+
 #[tokio::test]
 async fn the_type_of_an_error_leads_to_a_page_that_explains_it() {
     let eu = FakeService::ok("eu").await;
@@ -342,4 +372,34 @@ async fn swagger_ui_shows_the_document() {
     }
     let start = gateway.get("/docs/swagger-initializer.js").send().await.unwrap().text().await.unwrap();
     assert!(start.contains("/v1/openapi.json"));
+}
+
+#[tokio::test]
+async fn the_download_of_own_data_has_all_pages_of_all_regions_or_fails() {
+    let order = |id: &str| json!({"reservation": {"id": id}});
+    let region = |own: &'static str| {
+        FakeService::start(move |request, _| {
+            let page = match (request.uri.path(), parameter(request, "cursor")) {
+                ("/v1/me/data/orders", None) => json!({"items": [order("copied")], "next_cursor": "more"}),
+                ("/v1/me/data/orders", Some(_)) => json!({"items": [order(own)]}),
+                _ => json!({"items": [{"show_id": "shw_1"}]}),
+            };
+            support::json(200, &page)
+        })
+    };
+    let global = FakeService::start(|_, _| support::json(200, &json!({"account": "ann"}))).await;
+    let (eu, us) = (region("eu").await, region("us").await);
+    let broken = FakeService::start(|_, _| support::json(500, &json!({}))).await;
+    let download = async |us: &FakeService| {
+        let mut config = config(&[("eu", eu.url()), ("us", us.url())]).await;
+        config.global_url = global.url();
+        let gateway = TestGateway::start(config).await;
+        let response = gateway.get("/v1/me/data").bearer_auth("t").send().await.unwrap();
+        (response.status().as_u16(), response.json::<Value>().await.unwrap())
+    };
+    let orders = ["copied", "eu", "us"].map(order);
+    let all = json!({"account": "ann", "orders": orders, "waiting_list_entries": [{"show_id": "shw_1"}]});
+    assert_eq!(download(&us).await, (200, all));
+    let (status, problem) = download(&broken).await;
+    assert_eq!((status, &problem["incomplete_regions"]), (503, &json!(["us"])));
 }

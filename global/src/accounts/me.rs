@@ -278,6 +278,7 @@ pub async fn delete(
     // Mails to a guest's address may belong to another account.
     let own_address = account.user.email.as_deref().filter(|_| !account.user.guest);
     outbox::delete_user(&tx, id, own_address).await?;
+    super::consents::erase(&tx, id).await?;
     let token_version = store::erase(&tx, id).await?;
     let entry = audit::Entry {
         actor: Some(id),

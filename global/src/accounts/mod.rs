@@ -3,12 +3,15 @@
 pub mod api_keys;
 pub mod auth;
 pub mod confirm;
+pub mod consents;
 pub mod email;
+pub mod first_admin;
 pub mod grants;
 pub mod guests;
 pub mod key_rights;
 pub mod login_keys;
 pub mod me;
+pub mod own_data;
 pub mod password;
 pub mod phone;
 pub mod problems;

@@ -428,6 +428,7 @@ pub async fn erase(db: &impl GenericClient, id: UserId) -> Result<i64> {
     let version = db::one(db, sql, &[&id.0]).await?.get(0);
     codes::delete(db, id).await?;
     db::run(db, "DELETE FROM corrected_orders WHERE user_id = $1", &[&id.0]).await?;
+    db::run(db, "DELETE FROM consents WHERE user_id = $1", &[&id.0]).await?;
     // Sessions contain devices and IP addresses.
     db::run(db, "DELETE FROM sessions WHERE user_id = $1", &[&id.0]).await?;
     Ok(version)

@@ -8,6 +8,7 @@ mod attacks;
 mod audit_of_cinemas;
 mod authority;
 mod companies;
+mod consents;
 mod customers;
 mod default_rights;
 mod feed;

@@ -10,6 +10,7 @@ mod cash;
 mod comparison;
 mod counter;
 mod gift_codes;
+mod gift_orders;
 mod lines;
 mod money;
 mod orders;
@@ -18,6 +19,7 @@ mod records;
 mod seats;
 mod tax;
 mod vouchers;
+mod waiting;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -53,6 +55,8 @@ pub enum Fault {
     Ticket,
     /// A step of a basket is repeated or out of order, or a held part changes.
     Basket,
+    /// Somebody on the waiting list is skipped, or gets a wrong offer.
+    Waiting,
 }
 
 /// Reads a journal entry by entry.
@@ -66,6 +70,7 @@ pub struct Ledger {
     is_day: bool,
     baskets: baskets::Baskets,
     counter: counter::Counter,
+    waiting: waiting::Waiting,
     orders: orders::Orders,
     holders: BTreeMap<u32, Holder>,
     bookings: BTreeMap<ReservationId, Booking>,
@@ -103,7 +108,7 @@ pub fn check_stored(entries: impl IntoIterator<Item = Vec<u8>>) -> Vec<(Fault, S
 impl Ledger {
     /// Reads one entry, and returns its errors.
     pub fn entry(&mut self, groups: &[CommandRecord]) -> Vec<(Fault, String)> {
-        for group in groups {
+        for (index, group) in groups.iter().enumerate() {
             if let Some(key) = &group.key {
                 let before = self.keys.insert(key.id, group.at);
                 // Saturates, because a damaged journal may contain any time; the same holds for all amounts.
@@ -112,8 +117,10 @@ impl Ledger {
                     self.wrong(Fault::KeyTwice, "an idempotency key takes effect a second time");
                 }
             }
+            self.nobody_is_skipped(group);
             let changes = self.changes(group);
             for event in &group.events {
+                self.waiting.read(event);
                 self.order_event(event);
                 self.leaves_held_parts_alone(event);
                 self.event(event, group);
@@ -124,6 +131,7 @@ impl Ledger {
             for (order, change) in changes {
                 self.check_change(order, &change);
             }
+            self.nobody_is_left_waiting(group, groups.get(index + 1));
         }
         std::mem::take(&mut self.found)
     }
@@ -229,6 +237,7 @@ impl Ledger {
                     self.wrong(Fault::Payment, format!("repeated, or not covered: {event:?}"));
                 }
             }
+            Event::Waiting(event) => self.waiting_event(event),
             Event::Voucher(event) => self.voucher(event),
             Event::Basket(event) => self.basket(event, record),
 

@@ -119,6 +119,7 @@ impl Show {
             applied_redemptions: BTreeMap::new(),
             book: None,
             baskets: crate::baskets::Baskets::default(),
+            waiting: crate::waiting::WaitingList::default(),
             blocks: BTreeMap::new(),
             more_categories: Vec::new(),
             tickets: Index::default(),
@@ -223,8 +224,12 @@ impl Show {
                 self.transfer_returned(*payment, *refund, shares)?
             }
 
-            Event::Book(event) => self.book.as_mut().ok_or("a show is no book")?.apply(event, group)?,
+            Event::Book(event) => {
+                self.book.as_mut().ok_or("a show is no book")?.apply(event, group)?;
+                self.note_reversal(event);
+            }
             Event::Basket(event) => self.apply_basket(event, at)?,
+            Event::Waiting(event) => self.waiting.apply(event, at)?,
             Event::Voucher(event) => self.apply_voucher(**event, at)?,
             Event::RecordsOpened { .. } | Event::Stored(_) => return Err("a show holds no records".into()),
         }

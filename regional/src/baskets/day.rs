@@ -72,6 +72,7 @@ impl Day {
         Ok(Created {
             cinema_name: cinema.name.clone(),
             address: cinema.address.clone(),
+            country: cinema.profile.country.clone(),
             time_zone: cinema.time_zone.clone(),
             ..day_facts(self.id(), cinema.region.clone(), cinema.id, cinema.currency, begins_at)
         })

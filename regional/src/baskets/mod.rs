@@ -21,6 +21,8 @@ use common::authz::Permission;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
+pub use self::calls::problem;
+pub use self::day::{Day, Selection};
 pub use self::sale::{reconcile, settle_of};
 use crate::app::App;
 use crate::feature::Feature;

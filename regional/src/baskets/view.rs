@@ -18,6 +18,7 @@ use crate::gift_codes::{self, BookCall, Code};
 use crate::reservations::breakdown::BreakdownView;
 use crate::reservations::lines::SoldLineView;
 use crate::reservations::receipts::ReceiptView;
+use crate::restores::Restores;
 use crate::shows::view::local_text;
 
 /// `sold` and `not_sold` are final.
@@ -144,6 +145,9 @@ struct BasketCard {
 /// The sale. Refunds do not change it.
 #[derive(Serialize, ToSchema)]
 struct BasketReceipt {
+    /// The series of the basket's `number`: the business day, and after `marquee restore` on that day `-R` and its time.
+    #[schema(example = "2026-12-18")]
+    series: String,
     seller: Seller,
     /// Tickets, fees, food and drink. New gift cards have no tax, and are not in it.
     breakdown: BreakdownView,
@@ -183,7 +187,10 @@ impl Call for ReadPart {
     type Reply = SoldPart;
 
     async fn run(&self, app: &App, journal: ShowId) -> Result<SoldPart, LeaderError> {
-        let part = current(app, journal).await?.read(|show| {
+        let handle = current(app, journal).await?;
+        let restores = Restores::of(app, handle.read(|show| show.plan.facts.cinema)).await;
+        let restores = restores.map_err(|problem| LeaderError::Unavailable(problem.detail))?;
+        let part = handle.read(|show| {
             let order = show.reservations.get(&self.0)?.value();
             let receipts = show.receipts_of(order);
             let (seller, sale) =
@@ -193,7 +200,10 @@ impl Call for ReadPart {
                 reference: order.reference.to_string(),
                 heading: PartHeading::of(show),
                 lines: show.lines_of(order).iter().map(|line| json!(SoldLineView::of(show, line))).collect(),
-                receipts: receipts.into_iter().map(|receipt| json!(ReceiptView::of(show, receipt))).collect(),
+                receipts: receipts
+                    .into_iter()
+                    .map(|receipt| json!(ReceiptView::of(show, receipt, &restores)))
+                    .collect(),
             };
             Some(SoldPart { view, seller, sale })
         });
@@ -237,7 +247,8 @@ impl BasketView {
                 tax_id: None,
             }),
         };
-        let receipt = Some(BasketReceipt::of(intent, seller, &parts)?);
+        let series = Restores::of(app, day.cinema.id).await?.series(day.date, day.id(), basket.at);
+        let receipt = Some(BasketReceipt::of(series, intent, seller, &parts)?);
         let mut tickets: Vec<BasketPart> = parts.into_iter().map(|part| part.view).collect();
         let items = tickets.pop_if(|last| last.heading.show_id.is_day());
         Ok(Self { summary, tickets, items, gift_cards, receipt })
@@ -245,7 +256,7 @@ impl BasketView {
 }
 
 impl BasketReceipt {
-    fn of(intent: &Intent, seller: Seller, parts: &[SoldPart]) -> Result<Self, Problem> {
+    fn of(series: String, intent: &Intent, seller: Seller, parts: &[SoldPart]) -> Result<Self, Problem> {
         let money = |amount| Money::new(amount, intent.currency);
         // Parts can have different terms. Then all lines include their tax.
         let prices_exclude_tax = !parts.is_empty() && parts.iter().all(|part| part.sale.prices_exclude_tax);
@@ -260,6 +271,7 @@ impl BasketReceipt {
         let paid = [Method::GiftCard, Method::Terminal].map(|method| (method, intent.paid_by(method)));
         let paid = paid.into_iter().chain([(Method::Cash, intent.cash())]).filter(|(_, amount)| *amount > 0);
         Ok(Self {
+            series,
             seller,
             total: money(intent.total()),
             paid_before: money(breakdown.total() + cards - intent.total()),

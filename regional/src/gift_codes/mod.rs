@@ -2,7 +2,7 @@
 //! its cinema's company, and a voucher is valid in its own cinema.
 //!
 //! Invariants: a show or a basket commits a payment or redemption before it calls the book, so any later leader can settle it. A code
-//! leaves this module only as a digest, or in the response that issues it.
+//! leaves this module only as a digest, under the key of its online buyer, or in the response that issues it.
 
 mod calls;
 mod code;
@@ -11,6 +11,7 @@ mod guesses;
 mod http;
 pub mod imported;
 pub mod lookup;
+pub mod orders;
 mod payments;
 mod problems;
 mod redemptions;
@@ -37,7 +38,7 @@ pub const FEATURE: Feature = Feature {
     routes,
     permissions: PERMISSIONS,
     problems: problems::CODES,
-    calls: &[route::<BookCall>(), route::<imported::ImportedCall>()],
+    calls: &[route::<BookCall>(), route::<imported::ImportedCall>(), route::<orders::FindOrder>()],
     state: |state| {
         state.add(Misses::default());
         state.add(UnmarkedCards::default());

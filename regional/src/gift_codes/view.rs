@@ -41,6 +41,9 @@ struct GiftCardView {
     /// Present if another system issued it. `amount` is then its balance at the import.
     #[serde(skip_serializing_if = "Option::is_none")]
     imported: Option<bool>,
+    /// The order, if the card was bought online.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    reservation_id: Option<common::ReservationId>,
 }
 
 #[derive(Serialize, ToSchema)]
@@ -64,7 +67,8 @@ impl From<GiftCode> for GiftCodeView {
             Worth::GiftCard { amount, paid_with } => {
                 let (amount, balance) = (Money::new(amount, currency), Money::new(left, currency));
                 let (reversed, imported) = (code.is_reversed, code.is_imported.then_some(true));
-                (Some(GiftCardView { amount, balance, paid_with, reversed, imported }), None)
+                let reservation_id = code.order;
+                (Some(GiftCardView { amount, balance, paid_with, reversed, imported, reservation_id }), None)
             }
             Worth::Voucher { discount, uses, valid_from, valid_until } => (
                 None,

@@ -59,7 +59,7 @@ impl Means for Card {
             amount: show.plan.money(payment.amount),
             cinema,
             company,
-            title: show.plan.facts.title.clone(),
+            title: show.title_of(&show.reservation_of(payment)).to_owned(),
             booking: show.reservation_of(payment).reference.to_string(),
             started_at: payment.started_at.time(),
             deadline: payment_deadline(show, payment)

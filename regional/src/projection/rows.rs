@@ -11,6 +11,7 @@ use show::{
 };
 
 use super::movements::MovementRows;
+use super::waiting::WaitingRows;
 use crate::audit::{self, Line};
 use crate::notices::{self, Notice};
 use crate::projection_queue::{PositionedRecord, Touched};
@@ -36,6 +37,7 @@ pub(super) struct Rows {
     pub tickets: Vec<TicketRow>,
     pub used_cancellations: Vec<UsedCancellationRow>,
     pub movements: Vec<MovementRows>,
+    pub waiting_lists: Vec<WaitingRows>,
     /// Lines for the audit log.
     pub audit_lines: Vec<(ShowId, Line)>,
     /// Notices to customers.
@@ -168,6 +170,9 @@ impl Rows {
         if show.book.is_some() {
             return;
         }
+        if touched.is_none_or(|touched| touched.waiting_list) {
+            self.waiting_lists.push(WaitingRows::of(show));
+        }
         let Some(touched) = touched else {
             self.shows.push(show_row(show));
             show.reservations.values().for_each(|held| self.reservation(show, held, true));
@@ -254,6 +259,7 @@ impl Rows {
         self.refunds.retain(|row| keep(row.id.show()));
         self.tickets.retain(|row| keep(row.id.show()));
         self.movements.retain(|rows| keep(rows.show));
+        self.waiting_lists.retain(|rows| keep(rows.show));
         self.used_cancellations.retain(|row| keep(row.reservation.show()));
         self.audit_lines.retain(|(show, _)| keep(*show));
         self.notices.retain(|(show, _)| keep(*show));
@@ -269,6 +275,7 @@ fn attend_at(show: &Show) -> Option<Timestamp> {
     let called_off = show.is_being_canceled().then_some(show.last_at);
     let vouchers = show.redemptions.values().filter_map(|redemption| redemption.due_at());
     let baskets = show.baskets().unfinished().map(|basket| basket.due_at());
+    let baskets = baskets.chain(show.gift_work().next().map(|_| show.last_at));
     holds.into_iter().chain(vouchers).chain(baskets).chain(payments).chain(refunds).chain(called_off).min()
 }
 

@@ -120,7 +120,7 @@ pub(super) async fn of_show(
     Ok(Json(page))
 }
 
-fn reservations(rows: &[Row], limit: i64) -> anyhow::Result<Page<ReservationView>> {
+pub(crate) fn reservations(rows: &[Row], limit: i64) -> anyhow::Result<Page<ReservationView>> {
     let items = rows.iter().map(reservation).collect::<anyhow::Result<Vec<_>>>()?;
     Ok(Page::of(items, limit, |view| format!("{} {}", view.created_at, view.id)))
 }

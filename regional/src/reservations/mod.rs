@@ -21,8 +21,11 @@ use common::authz::Permission;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
+pub(crate) use self::counter::require_confirmed_address;
 pub(crate) use self::create::reference;
+pub(crate) use self::customers::describe as describe_customers;
 pub(crate) use self::http::respond_with_state;
+pub(crate) use self::list::reservations as page_of_rows;
 use crate::app::App;
 use crate::feature::Feature;
 

@@ -90,6 +90,9 @@ pub struct ReservationView {
     /// Present if another system sold the tickets. They have no price, payment or receipt here, and cause no mail.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub imported: Option<bool>,
+    /// Present if it is the order of a gift card. It has no seats, and its `show` is the cinema's business day.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub gift_card: Option<bool>,
     pub payments: Vec<PaymentId>,
     pub tickets: Vec<TicketBrief>,
     /// The rules that staff overrode for this reservation.
@@ -232,6 +235,7 @@ impl ReservationView {
             sealed_details: reservation.details.clone(),
             exchanged_from: show.trade_in(&reservation).map(|old| old.reservation),
             exchanged_to: show.successor(&reservation),
+            gift_card: show.gift_order(&reservation).map(|_| true),
             imported: reservation.is_imported().then_some(true),
             payments: show.payments_of(&reservation).map(|payment| payment.id).collect(),
             tickets: reservation
@@ -245,7 +249,7 @@ impl ReservationView {
                 })
                 .collect(),
             waivers: reservation.waivers.to_vec(),
-            show: ShowBrief::of(show),
+            show: ShowBrief { title: show.title_of(&reservation).to_owned(), ..ShowBrief::of(show) },
         }
     }
 
@@ -392,7 +396,12 @@ pub struct Stored {
 }
 
 impl From<Stored> for ReservationView {
-    fn from(stored: Stored) -> Self {
+    fn from(mut stored: Stored) -> Self {
+        // The other orders of a day are sales at the counter.
+        let is_gift = stored.id.show().is_day() && stored.customer.is_some();
+        if is_gift {
+            stored.show.title = show::gift_orders::TITLE.into();
+        }
         let money = |amount: i64| Money::new(amount, stored.currency);
         let total: i64 = match &stored.rest.b {
             Some(breakdown) => breakdown.total(),
@@ -437,6 +446,7 @@ impl From<Stored> for ReservationView {
             sealed_details: stored.details,
             exchanged_from: stored.rest.from,
             exchanged_to: stored.rest.to,
+            gift_card: is_gift.then_some(true),
             imported: stored.rest.i.is_some().then_some(true),
             payments: stored.rest.p,
             tickets: stored

@@ -5,7 +5,7 @@ import type { Problem } from '../api/problem.ts';
 import { fieldText } from './problem.tsx';
 
 type Props = Omit<JSX.IntrinsicElements['input'], 'name' | 'role' | 'type'> & {
-  type?: 'text' | 'email' | 'password' | 'tel';
+  type?: 'text' | 'email' | 'password' | 'tel' | 'number';
   label: string;
   hint?: ComponentChildren;
   /** The field's name in the API: its error is shown here. */

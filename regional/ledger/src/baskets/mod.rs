@@ -126,6 +126,7 @@ impl Ledger {
             BasketEvent::Finished { basket } => baskets.decisions.get_mut(&basket).is_some_and(|decision| {
                 !std::mem::replace(&mut decision.is_finished, true) && decision.status != Status::Begun
             }),
+            BasketEvent::Gift(ref event) => self.gift_order(event),
             BasketEvent::ItemMarked { .. } => self.is_day,
             BasketEvent::Held { basket, reservation } => {
                 baskets.parts.insert((basket, reservation), PartStatus::Held).is_none()

@@ -57,6 +57,8 @@ pub enum BasketEvent {
         card: GiftCodeId,
         tender: Tender,
     },
+    /// Online orders of gift cards use the same days and books.
+    Gift(Box<crate::gift_orders::GiftEvent>),
 }
 
 impl From<BasketEvent> for Event {

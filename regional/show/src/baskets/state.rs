@@ -55,6 +55,7 @@ pub struct Baskets {
     held: BTreeSet<ReservationId>,
     /// Of a book.
     pub cards: BTreeMap<GiftCodeId, Tender>,
+    pub(crate) gifts: crate::gift_orders::GiftOrders,
 }
 
 impl Basket {
@@ -163,6 +164,7 @@ impl Show {
                 let paid = self.payments.get_mut(&payment).ok_or("an unknown payment")?;
                 paid.write(|details| (details.coin, details.carry) = (coin, carry));
             }
+            BasketEvent::Gift(ref event) => self.apply_gift(event)?,
             BasketEvent::CardPaid { card, tender } => {
                 baskets.cards.insert(card, tender);
             }
@@ -181,7 +183,7 @@ impl Pack for Arc<Basket> {
     }
 }
 
-packed!(struct Baskets { all, sold, unfinished, sold_out, parts, held, cards });
+packed!(struct Baskets { all, sold, unfinished, sold_out, parts, held, cards, gifts });
 packed!(
     enum PartStatus {
         Held,

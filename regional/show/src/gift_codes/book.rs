@@ -175,6 +175,9 @@ pub struct GiftCode {
     pub extension: Option<Extension>,
     pub issued_at: Timestamp,
     pub issued_by: Option<UserId>,
+    /// Of a card that was bought online.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub order: Option<types::ReservationId>,
 }
 
 impl GiftCode {
@@ -349,6 +352,7 @@ impl Book {
                         extension: None,
                         issued_at,
                         issued_by,
+                        order: None,
                     },
                 );
                 self.digests.insert(digest, id);
@@ -414,7 +418,7 @@ pub(crate) fn facts(event: &BookEvent, at: Timestamp) -> Option<Created> {
 
 packed!(struct Book { codes, debits, refunds, uses, late_uses, digests, imported, issues });
 packed!(struct GiftCode {
-    id, currency, worth, left, is_blocked, is_reversed, is_imported, extension, issued_at, issued_by,
+    id, currency, worth, left, is_blocked, is_reversed, is_imported, extension, issued_at, issued_by, order,
 });
 packed!(enum Debit { Taken { card, amount, put_back }, Voided { declined } });
 packed!(

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use types::{PaymentId, RedemptionId, RefundId, ShowId};
+use types::{PaymentId, RedemptionId, RefundId, ReservationId, ShowId};
 
-use super::book::{Book, Debit, VoucherUse};
+use super::book::{Book, Debit, VoucherUse, Worth};
 use super::vouchers::RedemptionStatus;
-use crate::{Method, PaymentStatus, RefundStatus, Show};
+use crate::gift_orders::{Card, Milestone};
+use crate::{Method, PaymentStatus, RefundStatus, ReservationStatus, Show};
 
 /// What a show's journal states about a book.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -14,6 +15,7 @@ pub enum Claim {
     Payment { id: PaymentId, status: PaymentStatus, amount: i64 },
     Refund { id: RefundId, status: RefundStatus, amount: i64 },
     Redemption { id: RedemptionId, status: RedemptionStatus },
+    GiftOrder { id: ReservationId, status: ReservationStatus, card: Card, is_issued: bool },
 }
 
 impl Claim {
@@ -24,6 +26,12 @@ impl Claim {
             .map(|p| Self::Payment { id: p.id, status: p.status, amount: p.amount })
             .chain(refunds.map(|r| Self::Refund { id: r.id, status: r.status, amount: r.amount }))
             .chain(show.redemptions.values().map(|r| Self::Redemption { id: r.taken_as, status: r.status }))
+            .chain(show.baskets.gifts.orders.iter().map(|(id, gift)| Self::GiftOrder {
+                id: *id,
+                status: show.reservations[id].status,
+                card: gift.card,
+                is_issued: gift.reached.contains(&Milestone::Issued),
+            }))
             .collect()
     }
 
@@ -34,7 +42,7 @@ impl Claim {
             let book = match claim {
                 Self::Payment { id, .. } => show.book_of(&show.payments[&id]),
                 Self::Refund { id, .. } => show.book_of(&show.payment_of(&show.refunds[&id])),
-                Self::Redemption { .. } => show.plan.facts.cinema.book(),
+                Self::Redemption { .. } | Self::GiftOrder { .. } => show.plan.facts.cinema.book(),
             };
             books.entry(book).or_default().push(claim);
         }
@@ -44,6 +52,15 @@ impl Claim {
     /// Whether the book agrees. It must have been read after the show, and may be ahead of it.
     pub fn holds(self, book: &Book) -> bool {
         match self {
+            Self::GiftOrder { id, status, card, is_issued } => match book.find(card.digest) {
+                Some(code) => {
+                    (code.id, code.order) == (card.id, Some(id))
+                        && matches!(code.worth, Worth::GiftCard { amount, .. } if amount == card.amount.amount)
+                        && status != ReservationStatus::Expired
+                        && (status != ReservationStatus::Refunded || code.is_reversed)
+                }
+                None => !is_issued && status != ReservationStatus::Refunded,
+            },
             Self::Payment { id, status, amount } => match book.debits.get(&id) {
                 Some(Debit::Taken { amount: taken, .. }) => {
                     *taken == amount && status != PaymentStatus::Failed

@@ -118,6 +118,7 @@ impl Book {
             extension: None,
             issued_at: group.at,
             issued_by: group.by,
+            order: None,
         });
         (code.worth, code.left) = (worth, balance);
     }

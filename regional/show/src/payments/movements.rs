@@ -81,8 +81,8 @@ pub struct LineMovement {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Movements {
     money: Vec<Booked>,
-    /// The entry and the channel of each receipt.
-    receipts: Vec<(u32, SalesChannel)>,
+    /// The entry and the channel of each receipt. That of a gift card has no channel and no movements, because it is no revenue.
+    receipts: Vec<(u32, Option<SalesChannel>)>,
     cashiers: Vec<UserId>,
     cards: Vec<(GiftCodeId, Currency)>,
 }
@@ -152,8 +152,9 @@ impl Show {
     pub fn line_movements(&self, after: u64) -> impl Iterator<Item = LineMovement> {
         let receipts = &self.movements.receipts;
         let first = receipts.partition_point(|(seq, _)| u64::from(*seq) <= after);
-        (first..receipts.len()).flat_map(move |index| {
-            let (receipt, channel) = (self.receipt(Slot::new(index)), receipts[index].1);
+        let of_revenue = (first..receipts.len()).filter_map(|index| Some((index, receipts[index].1?)));
+        of_revenue.flat_map(move |(index, channel)| {
+            let receipt = self.receipt(Slot::new(index));
             let (number, at) = (receipt.number, receipt.at);
             let parts =
                 receipt.breakdown.lines.into_iter().flat_map(move |line| by_tax(&line, number, at, channel));
@@ -170,6 +171,11 @@ impl Show {
         } else {
             let payment = self.payments.at(subject);
             (Some(payment), self.reservation_of(&payment).reference.clone(), self.plan.facts.currency)
+        };
+        let gift = payment.and_then(|payment| self.gift_order(&self.reservation_of(&payment)));
+        let (kind, channel, reference) = match gift.filter(|_| kind != MovementKind::Chargeback) {
+            Some(gift) => (MovementKind::GiftCardSale, None, gift.card.id.to_string().into()),
+            None => (kind, channel, reference),
         };
         Movement {
             number: slot.number(),
@@ -190,7 +196,9 @@ impl Show {
     /// Books the receipt that a reservation has just got, if there is one.
     pub(crate) fn book_receipt(&mut self, seq: u32, reservation: Slot) {
         if self.movements.receipts.len() < self.receipts_issued() {
-            push(&mut self.movements.receipts, (seq, channel_of(&self.reservations[reservation])));
+            let order = &self.reservations[reservation];
+            let channel = self.gift_order(order).is_none().then(|| channel_of(order));
+            push(&mut self.movements.receipts, (seq, channel));
         }
     }
 
@@ -277,6 +285,10 @@ impl Show {
             }
             _ => return,
         };
+        // The day books the payment of a card that was bought online.
+        if self.order_of_card(id).is_some() {
+            return;
+        }
         let method = match paid_with {
             PaidWith::Cash => Method::Cash,
             PaidWith::Card => Method::Card,

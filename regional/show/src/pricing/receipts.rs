@@ -290,16 +290,18 @@ impl Show {
             Some(seller) => (&seller.name, &seller.address, seller.tax_id.as_ref()),
             None => (&facts.cinema_name, &facts.address, None),
         };
+        let is_gift = self.gift_order(&self.reservations[reservation]).is_some();
+        let title = if is_gift { crate::gift_orders::TITLE } else { facts.title.as_str() };
         let headings = &mut self.series.headings;
         let known = headings.iter().rposition(|known| {
             (&known.seller.name, &known.seller.address, known.seller.tax_id.as_ref())
                 == (name, address, tax_id)
-                && (&known.title, known.starts_at, &known.time_zone)
-                    == (&facts.title, starts_at, &facts.time_zone)
+                && (known.title.as_str(), known.starts_at, &known.time_zone)
+                    == (title, starts_at, &facts.time_zone)
         });
         Slot::new(known.unwrap_or_else(|| {
             let seller = Seller { name: name.clone(), address: address.clone(), tax_id: tax_id.cloned() };
-            let (title, time_zone) = (facts.title.clone(), facts.time_zone.clone());
+            let (title, time_zone) = (title.to_owned(), facts.time_zone.clone());
             headings.reserve_exact(1);
             headings.push(ReceiptHeading { seller, title, starts_at, time_zone });
             headings.len() - 1

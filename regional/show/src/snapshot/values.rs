@@ -152,7 +152,7 @@ macro_rules! as_in_the_journal {
     )*};
 }
 
-as_in_the_journal!(crate::baskets::Basket, Created, Seller, Terms, TradeIn);
+as_in_the_journal!(crate::baskets::Basket, crate::gift_orders::GiftOrder, Created, Seller, Terms, TradeIn);
 
 macro_rules! texts {
     ($($name:ty),*) => {$(

@@ -7,6 +7,7 @@ mod corrections;
 mod counter_sales;
 mod exchanges;
 mod gift_codes;
+mod gift_orders;
 mod groups;
 mod halls;
 mod imports;
@@ -29,6 +30,7 @@ mod samples;
 mod snapshots;
 mod terms;
 mod versions;
+mod waiting;
 
 use jiff::{SignedDuration, Timestamp};
 use types::{PaymentId, RefundId, ReservationId, TicketId, UserId};

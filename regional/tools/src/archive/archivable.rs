@@ -100,6 +100,9 @@ fn blocker(show: &Show, before: Timestamp) -> Option<String> {
     if show.id().is_day() && before.duration_since(show.starts_at).as_hours() < 27 {
         return Some("its business day has not ended".into());
     }
+    if let Some((order, _)) = show.gift_work().next() {
+        return Some(format!("unsettled: the gift card of {order} is under way"));
+    }
     if let Some(basket) = show.baskets().unfinished().next() {
         return Some(format!("unsettled: {} is under way", basket.id));
     }

@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use common::{PaymentId, RefundId, ShowBound, ShowId};
 use engine::journal::{Journal, JournalError};
 use jiff::{SignedDuration, Timestamp};
-use show::Claim;
-use show::book::Debit;
+use show::book::{Book, Debit};
+use show::{Claim, ReservationStatus};
 
 use super::journal::{self, Checked};
 use super::{Breach, Rule, Store};
@@ -70,6 +70,7 @@ impl Books {
                         .insert(format!("{payment} is taken from a card, but its show does not contain it"));
                 }
             }
+            details.extend(unpaid_cards(stores, &book, &claims, self.started_at - YOUNG).await?);
             let breach = |detail| Breach {
                 region: store.region.clone(),
                 show: id,
@@ -81,6 +82,30 @@ impl Books {
         }
         Ok(breaches)
     }
+}
+
+/// The cards that were issued for online orders before this time, although their days have no payment.
+async fn unpaid_cards(
+    stores: &[Store],
+    book: &Book,
+    claims: &[Claim],
+    before: Timestamp,
+) -> anyhow::Result<Vec<String>> {
+    let paid = claims.iter().filter_map(|claim| match claim {
+        Claim::GiftOrder { card, status: ReservationStatus::Paid | ReservationStatus::Refunded, .. } => {
+            Some(card.id)
+        }
+        _ => None,
+    });
+    let (paid, mut unpaid) = (BTreeSet::from_iter(paid), Vec::new());
+    for card in book.codes.values().filter(|card| card.issued_at < before && !paid.contains(&card.id)) {
+        if let Some(order) = card.order
+            && newest(stores, order.show()).await?.is_some()
+        {
+            unpaid.push(format!("{} is issued, but {order} has not paid for it", card.id));
+        }
+    }
+    Ok(unpaid)
 }
 
 /// The store whose copy of a journal a new leader would continue, and its last entry. Archived copies do not count.

@@ -174,6 +174,7 @@ impl Naive {
         };
         Ok(ReservationView {
             imported: None,
+            gift_card: None,
             id,
             reference: "BENCH".into(),
             show_id: show,

@@ -10,8 +10,10 @@ import { ProblemPage } from '../../ui/problem.tsx';
 import { SignedIn } from '../../ui/signed-in.tsx';
 import { toast } from '../../ui/toast.tsx';
 import { NeedsSecondFactor } from '../sign-in/needs-second-factor.tsx';
+import { Consents } from './consents.tsx';
 import { Deletion } from './deletion.tsx';
 import { FirstPassword } from './first-password.tsx';
+import { OwnData } from './own-data.tsx';
 import { Password } from './password.tsx';
 import { Phone } from './phone.tsx';
 import { Profile } from './profile.tsx';
@@ -57,6 +59,8 @@ function Account() {
       {user.roles.some(({ company_id }) => company_id) && <Teams onLeft={reload} />}
       {/* Turning the second factor on ends the other sessions. */}
       <Sessions key={String(user.second_factor)} />
+      <Consents />
+      <OwnData />
       <Deletion user={user} />
     </article>
   );

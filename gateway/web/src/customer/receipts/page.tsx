@@ -2,6 +2,7 @@
 
 import { call } from '../../api/client.ts';
 import { Breakdown } from '../../order/breakdown.tsx';
+import { gifts } from '../../text/gifts.ts';
 import { order as text } from '../../text/order.ts';
 import { Button } from '../../ui/button.tsx';
 import { useLoad } from '../../ui/hooks.ts';
@@ -20,6 +21,7 @@ function Receipts() {
   const order = useLoad(() => call('get', '/v1/reservations/{id}', { path: { id: idInAddress() } }));
   if (!data || !(order.data ?? order.problem))
     return problem ? <ProblemPage problem={problem} retry={reload} /> : <div class="loading" />;
+  const isGift = order.data?.gift_card;
   const [sale] = data.items;
   setPageCurrency(sale?.total.currency, order.data?.show.country);
   return (
@@ -50,10 +52,19 @@ function Receipts() {
             <br />
             {seller.tax_id && `${text.taxId}: ${seller.tax_id}`}
           </p>
-          <p>
-            {title}, {withYear(times.starts_at_local)}
-          </p>
-          <Breakdown breakdown={breakdown} total={total} />
+          {!isGift && (
+            <p>
+              {title}, {withYear(times.starts_at_local)}
+            </p>
+          )}
+          <Breakdown
+            breakdown={
+              isGift
+                ? { ...breakdown, lines: breakdown.lines.map(line => ({ ...line, label: gifts.card })) }
+                : breakdown
+            }
+            total={total}
+          />
         </article>
       ))}
     </div>

@@ -12,6 +12,8 @@ import { SignedIn } from '../../ui/signed-in.tsx';
 import { LostLinks } from '../reservation/lost-links.tsx';
 import { allSavedTickets } from '../reservation/saved.ts';
 import { useSaved } from '../reservation/use-saved.ts';
+import { OwnEntries } from '../waiting/own-entries.tsx';
+import { GiftOrders } from './gift-orders.tsx';
 import { ReservationCard } from './reservation-card.tsx';
 
 interface List {
@@ -62,7 +64,7 @@ function Reservations() {
     (status === 'paid' || status === 'reserved') && Date.parse(show.starts_at) > now;
   const items = last ? [last, ...data.items.filter(({ id }) => id !== last.id)] : data.items;
   const coming = items.filter(isComing).sort((a, b) => (a.show.starts_at < b.show.starts_at ? -1 : 1));
-  const past = items.filter(reservation => !isComing(reservation));
+  const past = items.filter(reservation => !isComing(reservation) && !reservation.gift_card);
   return (
     <article>
       <h1>{ui.tickets}</h1>
@@ -78,6 +80,8 @@ function Reservations() {
         </p>
       )}
       <List title={text.coming} items={coming} />
+      {answer && <OwnEntries />}
+      <GiftOrders items={items} />
       <List title={text.past} items={past} />
       <ProblemNote problem={more.problem} />
       {data.next && (

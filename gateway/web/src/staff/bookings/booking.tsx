@@ -26,6 +26,7 @@ import { MoveSeat } from './move-seat.tsx';
 import { OwedActions } from './owed.tsx';
 import { personOf } from './person.ts';
 import { Refund } from './refund.tsx';
+import { ReturnGift } from './return-gift.tsx';
 import { SendConfirmation } from './send-confirmation.tsx';
 
 const PAGE = '/staff/bookings?reservation=';
@@ -41,7 +42,7 @@ function withoutPerson({ customer_id }: Reservation): string {
 }
 
 export function Booking({ reservation, onChange }: Props) {
-  const { id, show, show_id, status, seats, tickets, reference, waivers } = reservation;
+  const { id, show, show_id, status, seats, tickets, reference, waivers, gift_card } = reservation;
   const payments = useLoad(
     async () => (await call('get', '/v1/reservations/{id}/payments', { path: { id } })).items,
     [reservation],
@@ -63,7 +64,8 @@ export function Booking({ reservation, onChange }: Props) {
   const isFood = !seats.length && !tickets.length;
   const canCancel = tickets.some(ticket => ticket.status === 'valid' || ticket.status === 'admitted');
   const barcodes = [...new Set(tickets.flatMap(({ barcode }) => barcode ?? []))];
-  const canCancelItems = status === 'paid' && itemsOf(reservation).length > 0 && !reservation.items_handed_out_at;
+  const canCancelItems =
+    status === 'paid' && !gift_card && itemsOf(reservation).length > 0 && !reservation.items_handed_out_at;
   return (
     <article class="booking panel">
       <header>
@@ -71,7 +73,7 @@ export function Booking({ reservation, onChange }: Props) {
         <h2>{reference}</h2>
         {isFood ? (
           <p>
-            {text.food}, {show.cinema_name}
+            {gift_card ? text.methods.gift_card : text.food}, {show.cinema_name}
           </p>
         ) : (
           <p>
@@ -133,7 +135,7 @@ export function Booking({ reservation, onChange }: Props) {
       <p class="actions">
         {tickets.some(ticket => ticket.status === 'valid') && <PrintButton reservation={reservation} primary />}
         {!reservation.imported && <ReceiptsLink reservation={reservation} />}
-        {status === 'reserved' && (
+        {status === 'reserved' && !gift_card && (
           <>
             {!reservation.exchanged_from && (
               <a class="button primary" href={`/staff/till?show=${show_id}&reservation=${id}`}>
@@ -176,6 +178,8 @@ export function Booking({ reservation, onChange }: Props) {
         <MoveSeat reservation={reservation} onDone={done} onClose={close} />
       ) : dialog === 'confirm' ? (
         <SendConfirmation reservation={reservation} onDone={done} onClose={close} />
+      ) : gift_card && status === 'paid' ? (
+        dialog && <ReturnGift id={id} onDone={done} onClose={close} />
       ) : (
         dialog && <Refund payment={dialog} onDone={done} onClose={close} />
       )}

@@ -24,7 +24,7 @@ import { IssueCard, IssueVoucher } from './issue.tsx';
 
 const worth = ({ gift_card, voucher }: GiftCode) =>
   gift_card
-    ? `${text.card}, ${money(gift_card.amount)} (${gift_card.imported ? text.imported : text.means[gift_card.paid_with]})`
+    ? `${text.card}, ${money(gift_card.amount)} (${gift_card.imported ? text.imported : gift_card.reservation_id ? text.online : text.means[gift_card.paid_with]})`
     : discountText(voucher!);
 
 const left = ({ gift_card, voucher }: GiftCode) =>
@@ -161,6 +161,7 @@ function GiftCodes({ cinema }: { cinema: Cinema }) {
         <Dialog title={worth(toReverse)} onClose={() => setToReverse(undefined)}>
           <p>
             {text.blockWarning} {toReverse.gift_card?.paid_with === 'cash' && text.leavesDrawer}
+            {toReverse.gift_card?.reservation_id && text.refundsOnline}
           </p>
           <Note problem={reverse.problem} />
           <p class="actions">

@@ -33,6 +33,8 @@ export const giftCodes: typeof en = {
   sale: 'Verkauf',
   soldElsewhere: 'In einem anderen Kino',
   reverse: 'Stornieren',
+  online: 'online gekauft',
+  refundsOnline: 'Wer sie gekauft hat, bekommt das Geld zurück und eine E-Mail.',
   reversed: 'Storniert',
   leavesDrawer: 'Der Preis zählt als Auszahlung aus Ihrer Kasse.',
   older: 'Ältere anzeigen',

@@ -31,6 +31,8 @@ export const giftCodes = {
   sale: 'Sale',
   soldElsewhere: 'In another cinema',
   reverse: 'Reverse',
+  online: 'bought online',
+  refundsOnline: 'The buyer gets the money back, and a mail.',
   reversed: 'Reversed',
   leavesDrawer: 'Its price counts as paid out of your drawer.',
   older: 'Show older ones',

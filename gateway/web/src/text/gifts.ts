@@ -1,0 +1,1 @@
+export { gifts } from './en/gifts.ts';

@@ -1,0 +1,116 @@
+//! `/v1/me/consents`: which companies may send news to an account or a guest.
+//!
+//! Each guest session is an account of its own, and anyone can type any address. So whoever has verified an address also
+//! sees and withdraws the consents of all guests with it.
+
+use axum::extract::State;
+use common::authz::Authorized;
+use common::http::{Json, Path};
+use common::problem::ProblemDetails;
+use common::{CompanyId, Problem, UserId};
+use deadpool_postgres::GenericClient;
+use http::StatusCode;
+use jiff::Timestamp;
+use serde::Serialize;
+
+use super::store;
+use crate::app::App;
+use crate::fault::Result;
+use crate::{db, platform_version};
+
+/// An earlier release would not erase them.
+const SINCE_VERSION: u32 = 3;
+
+/// The consents of the person $1.
+const OWN: &str = "user_id IN (
+    SELECT $1::uuid UNION ALL
+    SELECT other.id FROM users me JOIN users other ON lower(other.email) = lower(me.email)
+     WHERE me.id = $1 AND me.email_verified AND other.guest)";
+
+#[derive(Serialize, utoipa::ToSchema)]
+pub struct Consent {
+    company_id: CompanyId,
+    #[schema(example = "Northern Lights")]
+    company_name: String,
+    given_at: Timestamp,
+    /// Null while the consent holds.
+    withdrawn_at: Option<Timestamp>,
+}
+
+#[derive(Serialize, utoipa::ToSchema)]
+pub struct Consents {
+    /// One for each company.
+    items: Vec<Consent>,
+}
+
+pub async fn of(db: &impl GenericClient, user: UserId) -> Result<Vec<Consent>> {
+    let sql = format!(
+        "SELECT DISTINCT ON (c.id) c.id, coalesce(s.name, c.name), given_at, withdrawn_at
+           FROM consents JOIN companies c ON c.id = consents.company_id LEFT JOIN shops s ON s.company_id = c.id
+          WHERE {OWN} ORDER BY c.id, withdrawn_at DESC NULLS FIRST, given_at"
+    );
+    let consent = |row: &tokio_postgres::Row| Consent {
+        company_id: CompanyId(row.get(0)),
+        company_name: row.get(1),
+        given_at: row.get(2),
+        withdrawn_at: row.get(3),
+    };
+    Ok(db::rows(db, &sql, &[&user.0]).await?.iter().map(consent).collect())
+}
+
+/// For a person who deletes their account, while it still has its address.
+pub async fn erase(db: &impl GenericClient, user: UserId) -> Result<()> {
+    db::run(db, &format!("DELETE FROM consents WHERE {OWN}"), &[&user.0]).await.map(drop)
+}
+
+/// List the caller's consents to news, also withdrawn ones.
+#[utoipa::path(get, path = "/v1/me/consents", tag = "accounts", operation_id = "list_consents",
+    responses((status = 200, description = "The consents", body = Consents)))]
+pub async fn list(State(app): State<App>, authorized: Authorized) -> Result<Json<Consents>> {
+    Ok(Json(Consents { items: of(&app.db().await?, authorized.actor()?.user()).await? }))
+}
+
+/// Consent to news from a company. A repetition keeps the time of the consent.
+#[utoipa::path(put, path = "/v1/me/consents/{id}", tag = "accounts", operation_id = "give_consent",
+    params(("id" = CompanyId, Path, description = "The company")),
+    responses(
+        (status = 204, description = "The consent holds"),
+        (status = 409, description = "`upgrade-not-finished`", body = ProblemDetails,
+            content_type = "application/problem+json")))]
+pub async fn give(
+    State(app): State<App>,
+    authorized: Authorized,
+    Path(company): Path<CompanyId>,
+) -> Result<StatusCode> {
+    let (user, mut db) = (authorized.actor()?.user(), app.db().await?);
+    let tx = db.transaction().await?;
+    platform_version::require(&tx, SINCE_VERSION).await?;
+    // The lock keeps a consent from being written after the account's deletion.
+    if store::find_for_update(&tx, user).await?.is_none_or(|account| account.deleted) {
+        return Err(Problem::unauthorized("this account was deleted").into());
+    }
+    let sql = "INSERT INTO consents AS c (user_id, company_id) SELECT $1, id FROM companies WHERE id = $2
+               ON CONFLICT (user_id, company_id) DO UPDATE
+                  SET given_at = CASE WHEN c.withdrawn_at IS NULL THEN c.given_at ELSE now() END, withdrawn_at = NULL";
+    if db::run(&tx, sql, &[&user.0, &company.0]).await? == 0 {
+        return Err(Problem::not_found("company").into());
+    }
+    tx.commit().await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// Withdraw the consent to news from a company.
+#[utoipa::path(delete, path = "/v1/me/consents/{id}", tag = "accounts", operation_id = "withdraw_consent",
+    params(("id" = CompanyId, Path, description = "The company")),
+    responses((status = 204, description = "No consent holds, also if there was none")))]
+pub async fn withdraw(
+    State(app): State<App>,
+    authorized: Authorized,
+    Path(company): Path<CompanyId>,
+) -> Result<StatusCode> {
+    let sql = format!(
+        "UPDATE consents SET withdrawn_at = now() WHERE {OWN} AND company_id = $2 AND withdrawn_at IS NULL"
+    );
+    db::run(&app.db().await?, &sql, &[&authorized.actor()?.user().0, &company.0]).await?;
+    Ok(StatusCode::NO_CONTENT)
+}

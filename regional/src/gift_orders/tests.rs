@@ -1,0 +1,105 @@
+use common::CinemaId;
+use engine::testing::owned_by;
+use serde_json::{Value, json};
+use tokio_util::sync::CancellationToken;
+
+use super::reconcile;
+use crate::baskets::Day;
+use crate::testing::box_office::{BoxOffice, Caller};
+use crate::testing::provider::DECLINED;
+use crate::testing::{Answer, FakeGlobal, wait_until};
+
+async fn open(global: &FakeGlobal) -> (BoxOffice, Day) {
+    let office = BoxOffice::open_with(Some(global)).await;
+    let cinema = json!({"name": "Lichtburg", "address": "Main Street 1", "latitude": 52.5, "longitude": 13.4,
+                        "time_zone": "Europe/Berlin", "currency": "EUR"});
+    let cinema: CinemaId = office.region.write("POST", "/v1/cinemas", cinema).await.id().parse().unwrap();
+    let day = Day::today(&office.region.app, cinema).await.unwrap();
+    for journal in [cinema.book(), day.id()] {
+        owned_by(&office.region.app.engine, journal, "eu", 1);
+    }
+    (office, day)
+}
+
+async fn order(buyer: &Caller<'_>, day: &Day, body: Value) -> Answer {
+    buyer.send("POST", &format!("/v1/cinemas/{}/gift-card-orders", day.cinema.id), "order", body).await
+}
+
+#[tokio::test]
+async fn only_the_buyer_of_a_paid_gift_order_gets_the_code_and_a_refund_ends_the_card_first() {
+    let global = FakeGlobal::start().await;
+    let (office, day) = open(&global).await;
+    let (app, book, stop) = (&office.region.app, day.cinema.id.book(), CancellationToken::new());
+    let _projector = (office.region.project(&stop), stop.drop_guard());
+    let (ann, manager) = (office.sign_in("customer"), office.sign_in("manager"));
+    let gift = json!({"amount": 2500, "recipient_email": "ben@example.org", "sender_name": "Ann", "message": "Enjoy\r\n\r\nit"});
+    let placed = order(&ann, &day, gift.clone()).await.body;
+    assert_eq!((&placed["status"], &placed["code"]), (&json!("unpaid"), &json!(null)), "{placed}");
+    assert_eq!(order(&ann, &day, gift).await.body, placed);
+    assert_eq!(order(&ann, &day, json!({"amount": 2500})).await.code(), "idempotency-key-reused");
+    let id = placed["reservation_id"].as_str().unwrap();
+    let path = format!("/v1/reservations/{id}/gift-card");
+    assert_eq!(ann.pay("1", id, DECLINED).await.status, 402);
+    assert_eq!(ann.get(&path).await.body, placed);
+    let payment = ann.pay("2", id, "tok_ok").await;
+
+    reconcile(app, day.id()).await;
+    let listed = manager.get(&format!("/v1/cinemas/{}/gift-codes", day.cinema.id)).await;
+    assert_eq!(listed.body["items"][0]["gift_card"]["reservation_id"], id);
+    let card = ann.get(&path).await;
+    assert_eq!((&card.body["balance"]["amount"], &card.body["message"]), (&json!(2500), &json!("Enjoy it")));
+    let for_staff = manager.get(&path).await.body;
+    assert_eq!(
+        json!(["status", "code", "qr_svg", "message"].map(|field| &for_staff[field])),
+        json!(["issued", null, null, null])
+    );
+    assert_eq!(office.sign_in("customer").get(&path).await.status, 404);
+    for row in app.pool.get().await.unwrap().query("SELECT events FROM show_journal", &[]).await.unwrap() {
+        let entry = String::from_utf8(row.get(0)).unwrap();
+        assert!([card.code(), "ben@", "Enjoy"].iter().all(|secret| !entry.contains(secret)), "{entry}");
+    }
+
+    let own = async || ann.get("/v1/me/data/orders").await.body["items"][0].clone();
+    wait_until("the paid order is listed", || async { own().await["reservation"]["status"] == "paid" }).await;
+    let own = own().await;
+    assert_eq!(
+        (&own["gift_card"]["code"], own["payments"].as_array().unwrap().len()),
+        (&card.body["code"], 2)
+    );
+    assert_eq!(manager.get("/v1/me/data/orders").await.body["items"], json!([]));
+    assert_eq!(ann.for_one_order(id).get("/v1/me/data/orders").await.status, 403);
+
+    let refunds = format!("/v1/payments/{}/refunds", payment.id());
+    let refused = manager.send("POST", &refunds, "r", json!({"amount": 1, "reason": "goodwill"})).await;
+    assert_eq!(refused.body["reason"], "gift-card-not-reversed");
+    let reverse = format!("/v1/gift-codes/{}/reverse", listed.column("id")[0]);
+    assert_eq!(manager.send("POST", &reverse, "r", json!({})).await.status, 200);
+    tokio::join!(reconcile(app, book), reconcile(app, book));
+    assert_eq!(office.provider.totals(), (2500, 2500));
+    let returned = ann.get(&path).await.body;
+    assert_eq!((&returned["status"], &returned["code"]), (&json!("returned"), &json!(null)));
+}
+
+#[tokio::test]
+async fn a_gift_order_names_its_invalid_field() {
+    let global = FakeGlobal::start().await;
+    let (office, day) = open(&global).await;
+    let ann = office.sign_in("customer");
+    let valid = json!({"amount": 25_000, "recipient_email": "ben@example.org", "sender_name": "A.J. Smith",
+                       "message": "For 24.12., e.g. with Dr. No... 🎬"});
+    for (field, value) in [
+        ("amount", json!(499)),
+        ("amount", json!(25_001)),
+        ("amount", json!({"amount": 2500, "currency": "USD"})),
+        ("recipient_email", json!("ben@example.org, eve@example.org")),
+        ("sender_name", json!(" ")),
+        ("message", json!("see https://example")),
+        ("message", json!("see prize.example")),
+        ("message", json!("x".repeat(301))),
+    ] {
+        let mut body = valid.clone();
+        body[field] = value;
+        assert_eq!(order(&ann, &day, body).await.fields(), [field]);
+    }
+    assert_eq!(order(&ann, &day, valid).await.status, 201);
+}
