@@ -34,6 +34,14 @@ pub struct ByDistance {
     id: Reverse<String>,
 }
 
+/// Earliest first.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct ByStart {
+    starts_at: Reverse<Timestamp>,
+    id: Reverse<String>,
+}
+
+impl Position for ByStart {}
 impl Position for ByTime {}
 impl Position for ByDistance {}
 

@@ -34,7 +34,7 @@ pub fn merge(own: Value, mut global: Value, mut regional: Value, codes: &Catalog
     }
     let is_regional = |target| !matches!(target, Target::Global | Target::Gateway);
     adopt_paths(&mut merged, &regional, is_regional);
-    describe_lists_near_a_point(&mut merged);
+    describe_merged_lists(&mut merged);
     merged["components"]["securitySchemes"]["bearer"] =
         json!({"type": "http", "scheme": "bearer", "bearerFormat": "JWT"});
     conform(&mut merged);
@@ -194,23 +194,26 @@ fn adopt_list(merged: &mut Value, regional: &Value, path: &str, name: &str) {
     merged["paths"][path]["get"]["parameters"] = own.into_iter().chain(additional).collect();
 }
 
-/// A region documents its own list; the gateway merges those of all regions where the request names a point.
-fn describe_lists_near_a_point(merged: &mut Value) {
+/// A region documents its own list; the gateway merges those of all regions where the request asks for it.
+fn describe_merged_lists(merged: &mut Value) {
     for (path, _) in entries(&merged["paths"]) {
-        if routes::near(&path) != Near::AllRegions {
-            continue;
-        }
+        let parameter = match routes::near(&path) {
+            Near::Nothing => continue,
+            Near::AllRegions => "near",
+            Near::NearestRegion => "all_regions",
+        };
         let Some(operation) = merged["paths"][&path].get_mut("get") else { continue };
         let description = operation["description"].as_str().unwrap_or_default();
         operation["description"] =
-            format!("{description} With `near`, those of all regions, unless `X-Region` names one.").into();
+            format!("{description} With `{parameter}`, those of all regions, unless `X-Region` names one.")
+                .into();
         let schema = &operation["responses"]["200"]["content"]["application/json"]["schema"];
         let name =
             schema["$ref"].as_str().and_then(|to| to.rsplit('/').next()).unwrap_or_default().to_owned();
         if let Some(properties) = merged.pointer_mut(&format!("/components/schemas/{name}/properties")) {
             properties["incomplete_regions"] = json!({
                 "type": "array",
-                "description": "With `near`: regions that did not answer, whose items are missing.",
+                "description": format!("With `{parameter}`: regions that did not answer, whose items are missing."),
                 "items": {"$ref": "#/components/schemas/RegionName"},
             });
         }

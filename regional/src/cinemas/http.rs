@@ -11,7 +11,7 @@ use serde_json::json;
 
 use super::model::{Cinema, CinemaDetails, CinemaPatch, ListedCinema, NewCinema, parse_point};
 use super::record::CinemaRecord;
-use super::{SetUp, company_of, find, store};
+use super::{SetUp, company_of, filter_of, find, store};
 use crate::app::{App, db_failed};
 use crate::audit::Line;
 use crate::commands::RequestOrigin;
@@ -31,6 +31,8 @@ pub struct CinemaSearch {
     /// Words of the name or address. Words with typing errors are found too.
     #[param(max_length = 200)]
     pub q: Option<String>,
+    /// Return only this company's cinemas.
+    pub company_id: Option<CompanyId>,
     #[param(minimum = 1, maximum = 200)]
     pub limit: Option<u32>,
     /// The `next_cursor` of the previous page.
@@ -60,11 +62,13 @@ pub async fn list(
     let paging = Paging { limit: query.limit, cursor: query.cursor };
     let (limit, after) = (paging.limit()?, paging.after()?);
     let foreign = || Problem::invalid("cursor", "is not a cursor of this list");
-    let (client, region, q) = (app.db().await?, &served.0, q.as_deref());
+    let among = filter_of(&app, query.company_id).await?;
+    let wanted = store::Wanted { q: q.as_deref(), among: among.as_deref() };
+    let (client, region) = (app.db().await?, &served.0);
     let page = match near {
         Some(point) => {
             let after = after.map(|c| place(&c, 'd', |d| d.parse().ok()).ok_or_else(foreign)).transpose()?;
-            let found = store::by_distance(&app, &client, region, point, q, after.as_ref(), limit + 1)
+            let found = store::by_distance(&app, &client, region, point, wanted, after.as_ref(), limit + 1)
                 .await
                 .map_err(db_failed)?;
             let found = found.into_iter().map(|(cinema, m)| ListedCinema { cinema, distance_m: Some(m) });
@@ -74,7 +78,7 @@ pub async fn list(
         None => {
             let name = |n: &str| (!text::has_control(n)).then(|| n.to_owned());
             let after = after.map(|c| place(&c, 'n', name).ok_or_else(foreign)).transpose()?;
-            let found = store::by_name(&app, &client, region, q, after.as_ref(), limit + 1)
+            let found = store::by_name(&app, &client, region, wanted, after.as_ref(), limit + 1)
                 .await
                 .map_err(db_failed)?;
             let page = Page::of(found, limit, |(c, name_key)| format!("n{name_key} {}", c.id.0));

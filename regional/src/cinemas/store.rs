@@ -86,25 +86,35 @@ pub async fn halls(client: &impl GenericClient, id: CinemaId) -> Result<Vec<Hall
 /// everything.
 const FILTER: &str = "($1::text IS NULL OR search_key %> $1 OR search_key LIKE $2)";
 
+/// Which cinemas a list has. `None` matches all.
+#[derive(Clone, Copy)]
+pub struct Wanted<'a> {
+    /// The folded search text.
+    pub q: Option<&'a str>,
+    pub among: Option<&'a [Uuid]>,
+}
+
 /// Lists cinemas by name. `after`: the folded name and the id of the last cinema on the previous page.
 pub async fn by_name(
     app: &App,
     client: &impl GenericClient,
     region: &RegionName,
-    q: Option<&str>,
+    Wanted { q, among }: Wanted<'_>,
     after: Option<&(String, Uuid)>,
     count: i64,
 ) -> anyhow::Result<Vec<(Cinema, String)>> {
     let query = format!(
         "SELECT {COLUMNS} FROM {CINEMAS}
-         WHERE {FILTER} AND home_tag(id) = $6 AND ($3::text IS NULL OR (name_key, id) > ($3, $4::uuid))
+         WHERE {FILTER} AND home_tag(id) = $6 AND ($7::uuid[] IS NULL OR id = ANY ($7))
+           AND ($3::text IS NULL OR (name_key, id) > ($3, $4::uuid))
          ORDER BY name_key, id LIMIT $5"
     );
     let statement = client.prepare_cached(&query).await?;
     let (name, id) = after.map(|(name, id)| (name, id)).unzip();
     let home = region.tag();
-    let rows =
-        client.query(&statement, &[&q, &q.map(containing), &name, &id, &count, &home.as_slice()]).await?;
+    let rows = client
+        .query(&statement, &[&q, &q.map(containing), &name, &id, &count, &home.as_slice(), &among])
+        .await?;
     rows.iter().map(|row| Ok((cinema(app, row, region)?, row.try_get("name_key")?))).collect()
 }
 
@@ -116,7 +126,7 @@ pub async fn by_distance(
     client: &impl GenericClient,
     region: &RegionName,
     (latitude, longitude): (f64, f64),
-    q: Option<&str>,
+    Wanted { q, among }: Wanted<'_>,
     after: Option<&(i64, Uuid)>,
     count: i64,
 ) -> anyhow::Result<Vec<(Cinema, i64)>> {
@@ -128,7 +138,7 @@ pub async fn by_distance(
                         + cos(radians(latitude + 360)) * cos(radians($3 + 360))
                           * sin(radians(longitude - $4 + 360) / 2) ^ 2
                     ))))::bigint AS distance_m
-             FROM {CINEMAS} WHERE {FILTER} AND home_tag(id) = $8)
+             FROM {CINEMAS} WHERE {FILTER} AND home_tag(id) = $8 AND ($9::uuid[] IS NULL OR id = ANY ($9)))
          SELECT * FROM placed
          WHERE $5::bigint IS NULL OR (distance_m, id) > ($5, $6::uuid)
          ORDER BY distance_m, id LIMIT $7"
@@ -136,8 +146,8 @@ pub async fn by_distance(
     let statement = client.prepare_cached(&query).await?;
     let (distance, id) = after.map(|(distance, id)| (distance, id)).unzip();
     let home = region.tag();
-    let parameters: [&(dyn ToSql + Sync); 8] =
-        [&q, &q.map(containing), &latitude, &longitude, &distance, &id, &count, &home.as_slice()];
+    let parameters: [&(dyn ToSql + Sync); 9] =
+        [&q, &q.map(containing), &latitude, &longitude, &distance, &id, &count, &home.as_slice(), &among];
     let rows = client.query(&statement, &parameters).await?;
     rows.iter().map(|row| Ok((cinema(app, row, region)?, row.try_get("distance_m")?))).collect()
 }

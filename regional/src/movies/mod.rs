@@ -5,7 +5,7 @@
 mod http;
 mod lookup;
 mod poster_records;
-mod posters;
+pub mod posters;
 mod problems;
 mod search;
 pub mod store;
@@ -18,6 +18,7 @@ use utoipa_axum::routes;
 
 pub use self::lookup::find;
 use self::poster_records::PosterRecord;
+pub use self::search::with_shows;
 use crate::app::App;
 use crate::feature::Feature;
 use crate::records::kind;

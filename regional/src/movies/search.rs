@@ -83,14 +83,15 @@ fn patterns(q: &str) -> Vec<String> {
     patterns
 }
 
-/// The filter of all searches. $1 is the folded search text, $2 its [`patterns`], $3 the genre's spellings,
-/// $4 and $5 the first day of the year and of the next year, $6 the region, $7 the cinema, $11 the company, $12 whether
-/// only its own films count. A null matches everything.
-const FILTER: &str = "NOT m.deleted
+/// $1 is the folded search text, $2 its [`patterns`], $3 the genre's spellings. A null matches everything.
+const TITLE_AND_GENRE: &str = "NOT m.deleted
     AND ($1::text IS NULL OR m.title_key %> $1 OR m.title_key LIKE ANY ($2)
          OR m.local_keys %> $1 OR m.local_keys LIKE ANY ($2))
-    AND ($11::uuid IS NULL OR m.company_id = $11 OR m.company_id IS NULL AND NOT $12::boolean)
-    AND ($3::text[] IS NULL OR m.genre = ANY ($3))
+    AND ($3::text[] IS NULL OR m.genre = ANY ($3))";
+
+/// $4 and $5 are the first day of the year and of the next year, $6 the region, $7 the cinema, $11 the company, $12 whether
+/// only its own films count. A null matches everything.
+const FILTER: &str = "($11::uuid IS NULL OR m.company_id = $11 OR m.company_id IS NULL AND NOT $12::boolean)
     AND ($4::date IS NULL OR m.release_date >= $4 AND m.release_date < $5::date)
     AND ($6::text IS NULL OR EXISTS (
         SELECT FROM shows s
@@ -122,7 +123,7 @@ impl Sort {
         let (key, direction, cursor) = self.sql();
         let beyond = if direction == "ASC" { ">" } else { "<" };
         format!(
-            "WITH found AS (SELECT {COLUMNS}, {key} AS key FROM movies m WHERE {FILTER})
+            "WITH found AS (SELECT {COLUMNS}, {key} AS key FROM movies m WHERE {TITLE_AND_GENRE} AND {FILTER})
              SELECT found.*, key::text AS place FROM found
              WHERE $8::text IS NULL OR key {beyond} {cursor} OR (key = {cursor} AND id > $9::uuid)
              ORDER BY key {direction}, id LIMIT $10"
@@ -174,10 +175,7 @@ impl Search {
             (None, Some(_)) => Sort::Relevance,
             (None, None) => Sort::Title,
         };
-        let genre = self.genre.filter(|genre| !genre.trim().is_empty());
-        if genre.as_deref().is_some_and(|g| text::has_control(g) || !text::is_within(g, 100)) {
-            return Err(Problem::invalid("genre", "is not a genre"));
-        }
+        let genre = folded_genre(self.genre.as_deref())?;
         let years = match self.year {
             None => None,
             Some(year @ 1800..=2200) => Some((Date::constant(year, 1, 1), Date::constant(year + 1, 1, 1))),
@@ -197,7 +195,7 @@ impl Search {
         };
         Ok(ValidSearch {
             q,
-            genre: genre.as_deref().map(text::fold),
+            genre,
             years,
             showing: self.showing_in.map(|place| showing(app, served, &place)).transpose()?,
             company: self.company_id,
@@ -207,6 +205,14 @@ impl Search {
             limit: paging.limit()?,
         })
     }
+}
+
+fn folded_genre(genre: Option<&str>) -> Result<Option<String>, Problem> {
+    let genre = genre.filter(|genre| !genre.trim().is_empty());
+    if genre.is_some_and(|g| text::has_control(g) || !text::is_within(g, 100)) {
+        return Err(Problem::invalid("genre", "is not a genre"));
+    }
+    Ok(genre.map(text::fold))
 }
 
 /// The place where the films must be showing: the served region or one of its cinemas. For another region's place the
@@ -240,18 +246,50 @@ pub async fn search(app: &App, served: &RegionName, search: Search) -> Result<Pa
     Ok(Page { items, next_cursor: page.next_cursor })
 }
 
+/// The films of this title and genre that have any show. `None` if neither is asked for.
+pub async fn with_shows(
+    app: &App,
+    q: Option<&str>,
+    genre: Option<&str>,
+) -> Result<Option<Vec<Uuid>>, Problem> {
+    let (q, genre) = (text::search_text(q)?, folded_genre(genre)?);
+    if q.is_none() && genre.is_none() {
+        return Ok(None);
+    }
+    let select = format!(
+        "SELECT m.id FROM movies m WHERE {TITLE_AND_GENRE} AND EXISTS (SELECT FROM shows s WHERE s.movie_id = m.id)"
+    );
+    let mut client = app.db().await?;
+    let transaction = client.transaction().await.map_err(db_failed)?;
+    let genres = prepare(&transaction, q.as_deref(), genre.as_deref()).await.map_err(db_failed)?;
+    let statement = transaction.prepare_cached(&select).await.map_err(db_failed)?;
+    let patterns = q.as_deref().map(patterns);
+    let rows = transaction.query(&statement, &[&q, &patterns, &genres]).await.map_err(db_failed)?;
+    transaction.commit().await.map_err(db_failed)?;
+    Ok(Some(rows.iter().map(|row| row.get(0)).collect()))
+}
+
+/// Prepares the transaction for [`TITLE_AND_GENRE`], and returns the genre's spellings.
+async fn prepare(
+    transaction: &deadpool_postgres::Transaction<'_>,
+    q: Option<&str>,
+    genre: Option<&str>,
+) -> Result<Option<Vec<String>>, tokio_postgres::Error> {
+    if q.is_some() {
+        transaction.batch_execute(LEAST_SIMILARITY).await?;
+    }
+    match genre {
+        Some(genre) => store::spellings_of_genre(transaction, genre).await.map(Some),
+        None => Ok(None),
+    }
+}
+
 async fn run(
     client: &mut deadpool_postgres::Client,
     wanted: &ValidSearch,
 ) -> Result<Vec<(Movie, String)>, tokio_postgres::Error> {
     let transaction = client.transaction().await?;
-    if wanted.q.is_some() {
-        transaction.batch_execute(LEAST_SIMILARITY).await?;
-    }
-    let genres = match &wanted.genre {
-        Some(genre) => Some(store::spellings_of_genre(&transaction, genre).await?),
-        None => None,
-    };
+    let genres = prepare(&transaction, wanted.q.as_deref(), wanted.genre.as_deref()).await?;
     let statement = transaction.prepare_cached(&wanted.sort.statement()).await?;
     let (first, next) = wanted.years.unzip();
     let region = wanted.showing.as_ref().map(|(region, _)| region.as_str());

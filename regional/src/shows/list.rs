@@ -13,6 +13,7 @@ use common::{CinemaId, MovieId, Problem, RegionName};
 use data_encoding::HEXLOWER;
 use http::{HeaderValue, StatusCode, header};
 use jiff::Timestamp;
+use jiff::civil::{Date, Time};
 use serde_json::{Map, Value};
 use sha2::{Digest, Sha256};
 use show::{MAX_DELAY_MIN, USUAL_CLEANING_MIN, Visibility};
@@ -44,6 +45,33 @@ pub(super) struct Selection {
     pub limit: i64,
     /// The least visible shows that the caller may see.
     pub down_to: Visibility,
+    /// `None` keeps their conditions out of the statement of a plain list.
+    pub filters: Option<Filters>,
+}
+
+/// The conditions of a search. `None` matches every show.
+#[derive(Default, PartialEq, Eq)]
+pub(super) struct Filters {
+    pub movies: Option<Vec<Uuid>>,
+    pub cinemas: Option<Vec<Uuid>>,
+    pub first_day: Option<Date>,
+    pub last_day: Option<Date>,
+    /// From the first local time until the clock next shows the second.
+    pub hours: Option<Vec<Time>>,
+}
+
+impl Filters {
+    /// Subtracting an interval from a time wraps around at midnight.
+    const CONDITION: &str = "($12::uuid[] IS NULL OR s.movie_id = ANY ($12))
+        AND ($13::uuid[] IS NULL OR s.cinema_id = ANY ($13))
+        AND ($14::date IS NULL OR (s.view->>'business_date')::date >= $14)
+        AND ($15::date IS NULL OR (s.view->>'business_date')::date <= $15)
+        AND ($16::time[] IS NULL OR $16[1] = $16[2]
+             OR substr(s.view->>'starts_at_local', 12, 8)::time - $16[1]::interval < $16[2] - $16[1]::interval)";
+
+    fn parameters(&self) -> [&(dyn ToSql + Sync); 5] {
+        [&self.movies, &self.cinemas, &self.first_day, &self.last_day, &self.hours]
+    }
 }
 
 /// Which shows a list has although they start before its `from`.
@@ -121,6 +149,7 @@ impl Selection {
             Visibility::Draft => "NOT is_business_day(s.hall_id)",
         };
         let from = self.begun.condition();
+        let filters = if self.filters.is_some() { Filters::CONDITION } else { "true" };
         let place = if self.near.is_some() { "JOIN cinemas c ON c.id = s.cinema_id" } else { "" };
         let views =
             if with_views { format!(", array_agg(view::text ORDER BY {order})") } else { String::new() };
@@ -129,7 +158,7 @@ impl Selection {
                                || int8send(distance) || timestamptz_send(starts_at) || uuid_send(id), '' ORDER BY {order}){views}
                FROM (SELECT s.id, s.starts_at, s.view, s.view_digest, p.free, p.held, p.sold, p.blocked, {distance} AS distance
                        FROM shows s JOIN projected p ON p.show_id = s.id {place}
-                      WHERE s.home = $11 AND {movie} AND {cinema} AND {visible}
+                      WHERE s.home = $11 AND {movie} AND {cinema} AND {visible} AND {filters}
                         AND ($5::float8 IS NULL) = ($6::float8 IS NULL)
                         AND {from} AND s.starts_at < coalesce($4::timestamptz, 'infinity')
                         AND ($7::bigint IS NULL OR ({distance}, s.starts_at, s.id) > ($7, $8::timestamptz, $9::uuid))
@@ -155,6 +184,10 @@ impl Selection {
             &(self.limit + 1),
             &self.home.as_str(),
         ];
+        let mut params = params.to_vec();
+        if let Some(filters) = &self.filters {
+            params.extend(filters.parameters());
+        }
         let client = app.db().await?;
         let statement = client.prepare_cached(&self.statement(with_views)).await.map_err(db_failed)?;
         client.query_one(&statement, &params).await.map_err(db_failed)

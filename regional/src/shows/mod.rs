@@ -11,6 +11,7 @@ mod http;
 mod list;
 mod problems;
 mod rebooking;
+mod search;
 #[cfg(test)]
 mod tests;
 mod updater;

@@ -10,21 +10,19 @@ use axum::body::Body;
 use axum::extract::{RawPathParams, Request, State};
 use axum::response::Response;
 use common::authz::Authorized;
-use common::http::{Conditions, Edge, FastPath, Json, Page, Paging, Path, Query};
+use common::http::{Conditions, Edge, FastPath, Json, Page, Path, Query};
 use common::problem::ProblemDetails;
-use common::{CinemaId, MovieId, Problem, ShowId};
+use common::{Problem, ShowId};
 use engine::seat_map::wire::SeatMapAnswer;
 use engine::seat_map::{ContentCoding, Form};
 use http::{HeaderMap, HeaderValue, StatusCode, header};
-use jiff::Timestamp;
 use serde::Deserialize;
 use show::{SeatType, Show, Visibility, best_seats};
 
 use super::create::{NewShow, create};
-use super::list::{Begun, Selection, position};
+use super::search::ShowSearch;
 use super::view::{ShowView, Suggestion};
 use crate::app::App;
-use crate::cinemas::model::parse_point;
 use crate::commands::{RequestOrigin, requires_owner, with_copy_headers, with_show_headers};
 use crate::stand_in::ServedRegion;
 
@@ -38,33 +36,10 @@ pub(super) async fn hide_books(mut request: Request) -> Result<Request, Problem>
     if id.is_some_and(|id| !id.is_show()) { Err(Problem::not_found("show")) } else { Ok(request) }
 }
 
-#[derive(Clone, Debug, Default, Deserialize, utoipa::IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
-pub(super) struct ShowSearch {
-    movie_id: Option<MovieId>,
-    cinema_id: Option<CinemaId>,
-    /// Return shows that start at this time or later. The default is now, together with earlier shows that are still sold online.
-    #[param(value_type = Option<String>, format = DateTime)]
-    from: Option<Timestamp>,
-    /// With `true`, also return the shows that have begun at `from` and not ended.
-    running: Option<bool>,
-    /// Return shows that start before this time.
-    #[param(value_type = Option<String>, format = DateTime)]
-    to: Option<Timestamp>,
-    /// `latitude,longitude` in degrees. Sorts the shows by the distance of their cinema.
-    #[param(example = "52.517,13.389")]
-    near: Option<String>,
-    #[param(minimum = 1, maximum = 200)]
-    limit: Option<u32>,
-    /// The `next_cursor` of the page before.
-    cursor: Option<String>,
-}
-
 /// List shows
 ///
 /// Returns the public shows of the region that handles the request (choose one with `X-Region`), or of the given
-/// cinema. The earliest show comes first; with `near`, the nearest cinema.
+/// cinema. Filters find shows by title, genre, day and time of day. The earliest show comes first; with `near`, the nearest cinema.
 #[utoipa::path(
     get, path = "/v1/shows", tag = "shows", operation_id = "list_shows",
     params(ShowSearch, ("If-None-Match" = Option<String>, Header, description = "an `ETag` seen before")),
@@ -80,24 +55,8 @@ pub(super) async fn list(
     conditions: Conditions,
     Query(query): Query<ShowSearch>,
 ) -> Result<Response, Problem> {
-    if let Some(cinema) = query.cinema_id.filter(|cinema| !cinema.is_home(&served.0)) {
-        return Err(app.not_here(cinema.home_tag(), "cinema"));
-    }
-    let paging = Paging { limit: query.limit, cursor: query.cursor.clone() };
-    let limit = paging.limit()?;
-    let selection = Selection {
-        home: served.0.clone(),
-        movie: query.movie_id,
-        cinema: query.cinema_id,
-        from: query.from.unwrap_or_else(common::clock::now),
-        begun: Begun::of(query.from, query.running),
-        to: query.to,
-        after: position(&paging)?,
-        near: query.near.as_deref().map(parse_point).transpose()?,
-        limit,
-        down_to: Visibility::Public,
-    };
     app.projection_queue.caught_up().await;
+    let selection = query.selection(&app, &served.0).await?;
     let mut response = selection.answer(&app, &conditions).await?;
     served.state_age(&app, response.headers_mut());
     Ok(response)

@@ -70,8 +70,19 @@ pub async fn list(
     };
     let (from, to) = (query.from.unwrap_or_else(common::clock::now), query.to);
     let begun = Begun::of(query.from, query.running);
-    let selection =
-        Selection { home, movie: None, cinema: Some(id), from, begun, to, near: None, after, limit, down_to };
+    let selection = Selection {
+        home,
+        movie: None,
+        cinema: Some(id),
+        from,
+        begun,
+        to,
+        near: None,
+        after,
+        limit,
+        down_to,
+        filters: None,
+    };
     app.projection_queue.caught_up().await;
     let mut response = selection.answer(&app, &conditions).await?;
     ServedRegion(selection.home).state_age(&app, response.headers_mut());

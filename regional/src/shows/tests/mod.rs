@@ -5,6 +5,7 @@ mod corrections;
 mod details;
 mod late;
 mod list;
+mod search;
 
 use std::net::SocketAddr;
 use std::time::Duration;
