@@ -7,7 +7,6 @@ import { chosenLanguage } from '../text/language.ts';
 import { compareClocks } from './clock.ts';
 import { networkProblem, Problem, problemOf } from './problem.ts';
 import { takePreloaded } from './preloaded.ts';
-import { chosenRegion } from './region.ts';
 import { waitSeconds } from './retry.ts';
 import type { paths } from './schema.d.ts';
 import { accessToken } from './session.ts';
@@ -41,11 +40,10 @@ export async function read<P extends PathOf<'get'>>(
   options: Options<paths[P]['get']> = {},
 ): Promise<Answer<paths[P]['get']>> {
   const address = addressOf(path, options);
-  const region = chosenRegion();
-  const known = region ? undefined : takePreloaded(address);
+  // The answers in the HTML were requested without headers.
+  const known = options.headers ? undefined : takePreloaded(address);
   if (known !== undefined) return known as Answer<paths[P]['get']>;
-  const headers = { ...(region && { 'x-region': region }), ...options.headers };
-  const response = await send(address, { ...options, method: 'get', headers, anonymous: true });
+  const response = await send(address, { ...options, method: 'get', anonymous: true });
   return (await response.json()) as Answer<paths[P]['get']>;
 }
 

@@ -2,9 +2,9 @@
 
 import { call, read } from '../api/client.ts';
 import { now } from '../api/clock.ts';
+import { allPages } from '../api/pages.ts';
 import { createStore } from '../api/store.ts';
 import type { Show } from '../api/types.ts';
-import { allPages } from '../staff/frame/lists.ts';
 import { type DoorList, keepList, keptLists, waitingAdmissions } from './memory.ts';
 import { type KnownTicket, type Post, whyClosed } from './verdict.ts';
 

@@ -7,7 +7,7 @@ import type { Page } from 'playwright-core';
 import { get, until } from './api.ts';
 import { giveName, seat, visit, visitAs } from './browser.ts';
 import { shiftClock } from './clock.ts';
-import { newShow, sell } from './fixtures.ts';
+import { newCinema, newShow, sell } from './fixtures.ts';
 import { isLong, longTest } from './long.ts';
 
 const tickets = (page: Page) => page.getByRole('img', { name: /QR code/ });
@@ -162,14 +162,14 @@ for (const days of isLong ? [-4, 4] : [4]) {
   });
 }
 
-test('the days of the home page are those of the cinemas, whatever the device’s clock says', async () => {
-  // Otherwise the first show of the other worker could add a day between two page loads.
-  await newShow();
-  const usual = await visit('/');
-  const days = (page: Page) => page.getByRole('group', { name: 'Day' });
+test('the days of a programme are those of the cinema, whatever the device’s clock says', async () => {
+  const cinema = await newCinema();
+  await newShow({ cinema });
+  const usual = await visit(`/cinemas/${cinema.id}`);
+  const days = (page: Page) => page.getByRole('navigation', { name: 'Day' });
   for (const wrongBy of [-4, 4]) {
-    const page = await visitWithClock(wrongBy, '/');
-    // The days change at midnight and when the last show of a day begins, which may be between two page loads.
+    const page = await visitWithClock(wrongBy, `/cinemas/${cinema.id}`);
+    // The days change at midnight, which may be between two page loads.
     await until(async () => {
       const same = days(page).filter({ hasText: (await days(usual).textContent())! });
       try {

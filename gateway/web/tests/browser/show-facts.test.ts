@@ -54,7 +54,7 @@ test('a price rule matches attributes, and customers see the facts of public and
   const version = /IMAX\s· 3D\s· late night\s· English\s· German subtitles/;
   const page = await visit(`/cinemas/${cinema.id}`);
   await page.getByRole('link', { name: /Papiermonde.*FSK 12/ }).waitFor();
-  await page.locator('.time', { hasText: version }).waitFor();
+  await page.locator('.times p', { hasText: version }).waitFor();
   assert.equal(await page.locator('.time').count(), 1);
   await check(page, 'a programme with versions');
   await page.goto(`/shows/${draft.id}`);

@@ -5,13 +5,6 @@ import type { Locator, Page } from 'playwright-core';
 import { until } from './api.ts';
 import { giveName, seat } from './browser.ts';
 
-/** On the home page. */
-export async function chooseRegion(page: Page, region: string): Promise<void> {
-  const reloaded = page.waitForEvent('load');
-  await page.getByLabel('Region', { exact: true }).selectOption(region);
-  await reloaded;
-}
-
 /** Gateways keep a page for some seconds and read models lag, so what a test has just created may need a reload. */
 async function follow(page: Page, link: Locator): Promise<void> {
   await until(async () => {

@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import type { Show } from '../../src/api/types.ts';
-import { byDay, groupShows, roomOf } from '../../src/customer/browse/schedule.ts';
+import { contains, matches, optionsOf } from '../../src/customer/browse/filters.ts';
+import { byDay, groupShows, isComingSoon, roomOf, stripOf } from '../../src/customer/browse/schedule.ts';
 import { usernameFor } from '../../src/customer/sign-in/username.ts';
 import { titleLines } from '../../src/ui/poster/title.ts';
 
@@ -53,6 +54,43 @@ test('films are ordered by their first show', () => {
     groups.map(([first]) => first!.id),
     ['1', '2'],
   );
+});
+
+test('the strip has tonight, fourteen days, and later days with shows', () => {
+  const today = '2026-12-28';
+  const strip = stripOf(
+    ['2026-12-27', '2026-12-30', '2027-03-01'].map(day => ({ day, today, shows: [] })),
+    today,
+  );
+  assert.deepEqual(
+    [strip.length, ...strip.slice(0, 2), ...strip.slice(-2)],
+    [16, '2026-12-27', today, '2027-01-10', '2027-03-01'],
+  );
+});
+
+test('a film is coming soon before its release, or without a show in the next seven days', () => {
+  const isSoon = (day: string, released?: string) => isComingSoon(show('', '', day), '2026-12-28', released);
+  assert.deepEqual(
+    [isSoon('2027-01-03'), isSoon('2027-01-04'), isSoon('2026-12-31', '2026-12-31')],
+    [false, true, true],
+  );
+});
+
+test('filters combine, and offer what the shows have', () => {
+  const night = show('', '', '2026-11-20', {
+    starts_at_local: '2026-11-21T00:30:00+01:00',
+    format: '3d',
+    attributes: ['3d', 'captions'],
+    subtitle_language: 'de',
+    hall_id: 'h',
+    prices: [],
+  });
+  const known = { halls: new Map([['h', ['recliners', 'step_free']]]) };
+  assert.deepEqual(optionsOf('version', [night], known), ['3d', 'subtitles.de']);
+  assert.deepEqual(optionsOf('access', [night], known), ['captions', 'step_free']);
+  assert.ok(matches(night, { time: 'late', version: 'subtitles.de' }, known));
+  assert.ok(!matches(night, { time: 'morning', version: 'subtitles.de' }, known));
+  assert.ok(contains('Amélie', ' AMEL'));
 });
 
 test('room', () => {

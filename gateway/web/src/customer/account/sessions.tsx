@@ -1,4 +1,5 @@
 import { call } from '../../api/client.ts';
+import { allPages } from '../../api/pages.ts';
 import type { Session } from '../../api/types.ts';
 import { account as text } from '../../text/account.ts';
 import { Button } from '../../ui/button.tsx';
@@ -7,13 +8,15 @@ import { ProblemNote } from '../../ui/problem.tsx';
 import { instant } from '../../ui/time.ts';
 
 export function Sessions() {
-  const { data, problem, reload } = useLoad(() => call('get', '/v1/auth/sessions'));
+  const { data, problem, reload } = useLoad(() =>
+    allPages(cursor => call('get', '/v1/auth/sessions', { query: { cursor } })),
+  );
   return (
     <section>
       <h2>{text.sessions}</h2>
       <ProblemNote problem={problem} />
       <ul class="rows">
-        {data?.items.map(session => (
+        {data?.map(session => (
           <Row key={session.id} session={session} onEnd={reload} />
         ))}
       </ul>

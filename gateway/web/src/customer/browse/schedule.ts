@@ -35,3 +35,20 @@ export type Room = 'plenty' | 'few' | 'none';
 export function roomOf({ availability: { free, total } }: Show): Room {
   return free === 0 ? 'none' : free < total / 10 ? 'few' : 'plenty';
 }
+
+const STRIP_DAYS = 14;
+/** A film without a show in so many days is not yet part of the programme. */
+const SOON_DAYS = 7;
+
+const daysAfter = (day: string, count: number) =>
+  new Date(Date.parse(day) + count * 86_400_000).toISOString().slice(0, 10);
+
+/** Fourteen days from today, and every other day that has shows. */
+export function stripOf(days: Day[], today: string): string[] {
+  const fortnight = Array.from({ length: STRIP_DAYS }, (_, ahead) => daysAfter(today, ahead));
+  return [...new Set([...fortnight, ...days.map(({ day }) => day)])].sort();
+}
+
+/** Whether the film of which this is the next show is announced rather than running. */
+export const isComingSoon = (next: Show, today: string, released?: string | null): boolean =>
+  next.business_date >= daysAfter(today, SOON_DAYS) || (released ?? '') > today;

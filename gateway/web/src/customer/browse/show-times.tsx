@@ -6,23 +6,30 @@ import { dotted, showFacts } from '../../ui/show-facts.tsx';
 import { clockTime } from '../../ui/time.ts';
 import { roomOf } from './schedule.ts';
 
-/** Links to shows, each with its time, its hall, its version and whether there is room. */
+/** Links to shows, with one line for each version. */
 export const ShowTimes = ({ shows }: { shows: Show[] }) => (
   <ul class="times">
-    {shows.map(show => {
-      const room = roomOf(show);
-      const version = dotted(showFacts(show));
-      return (
-        <li key={show.id}>
-          <a class={`time ${room}`} href={`/shows/${show.id}`}>
-            <strong>{clockTime(show.starts_at_local, placeOf(show))}</strong>
-            <span>{room === 'plenty' ? show.hall_name : browse.room[room]}</span>
-            {!!show.delay_min && <span class="note">{factsText.delay(show.delay_min)}</span>}
-            {version && <span class="version">{version}</span>}
-            {show.note && <span class="note">{show.note}</span>}
-          </a>
-        </li>
-      );
-    })}
+    {[...Map.groupBy(shows, show => dotted(showFacts(show)))].map(([version, shows]) => (
+      <li key={version}>
+        {shows.map(show => (
+          <Time key={show.id} show={show} version={version} />
+        ))}
+        {version && <p aria-hidden="true">{version}</p>}
+      </li>
+    ))}
   </ul>
 );
+
+/** A full show stays a link, because its page has the waiting list. */
+function Time({ show, version }: { show: Show; version: string }) {
+  const room = roomOf(show);
+  return (
+    <a class={`time ${room}`} href={`/shows/${show.id}`}>
+      <strong>{clockTime(show.starts_at_local, placeOf(show))}</strong>
+      {room === 'plenty' ? <span class="hall">{show.hall_name}</span> : <span>{browse.room[room]}</span>}
+      {!!show.delay_min && <span class="note">{factsText.delay(show.delay_min)}</span>}
+      {show.note && <span class="note">{show.note}</span>}
+      <span class="hidden">{version}</span>
+    </a>
+  );
+}

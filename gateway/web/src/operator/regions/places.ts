@@ -1,5 +1,6 @@
 // Where regions are on the map. The API does not give their coordinates, so a region stands at its most central cinema.
 
+import { allPages } from '../../api/pages.ts';
 import { useEffect, useState } from 'preact/hooks';
 
 import { store, stored } from '../../api/storage.ts';
@@ -37,7 +38,9 @@ async function placesOf(region: string): Promise<Places | null> {
 
 async function load(region: string): Promise<Places | null> {
   try {
-    const { items } = await ask('get', '/v1/cinemas', { query: { limit: 100 }, headers: { 'x-region': region } });
+    const items = await allPages(cursor =>
+      ask('get', '/v1/cinemas', { query: { limit: 100, cursor }, headers: { 'x-region': region } }),
+    );
     const cinemas = items.map(({ latitude, longitude }) => ({ latitude, longitude }));
     const center = mostCentral(cinemas);
     return center ? { region: center, cinemas } : null;

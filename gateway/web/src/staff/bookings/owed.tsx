@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 
 import { once } from '../../api/attempt.ts';
 import { call } from '../../api/client.ts';
+import { allPages } from '../../api/pages.ts';
 import type { Cinema, Payment } from '../../api/types.ts';
 import { bookings as text } from '../../text/bookings.ts';
 import { Button } from '../../ui/button.tsx';
@@ -11,7 +12,6 @@ import { Dialog } from '../../ui/dialog.tsx';
 import { useLoad, useSubmit } from '../../ui/hooks.ts';
 import { money } from '../../ui/money.ts';
 import { instant } from '../../ui/time.ts';
-import { allPages } from '../frame/lists.ts';
 import { Note } from '../frame/note.tsx';
 import { ShiftBar } from '../frame/shift.tsx';
 

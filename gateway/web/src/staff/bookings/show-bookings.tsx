@@ -1,6 +1,8 @@
 import { useState } from 'preact/hooks';
 
 import { call, read } from '../../api/client.ts';
+import { DemandOfShow } from '../demand/of-show.tsx';
+import { allPages } from '../../api/pages.ts';
 import type { Reservation } from '../../api/types.ts';
 import { seatList } from '../../order/places.ts';
 import { bookings as text } from '../../text/bookings.ts';
@@ -9,7 +11,6 @@ import { useLoad } from '../../ui/hooks.ts';
 import { money } from '../../ui/money.ts';
 import { ProblemPage } from '../../ui/problem.tsx';
 import { dateAndTime } from '../../ui/time.ts';
-import { allPages } from '../frame/lists.ts';
 import { personOf } from './person.ts';
 
 /** Whether a word of the booking begins with the text. */
@@ -45,6 +46,7 @@ export function ShowBookings({ showId }: { showId: string }) {
           onInput={event => setWanted(event.currentTarget.value)}
         />
       </header>
+      <DemandOfShow id={showId} />
       {!reservations.length && <p class="lead">{text.none}</p>}
       <ul class="found">
         {reservations

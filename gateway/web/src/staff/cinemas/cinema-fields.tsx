@@ -3,6 +3,7 @@
 import { useState } from 'preact/hooks';
 
 import { call } from '../../api/client.ts';
+import { allPages } from '../../api/pages.ts';
 import type { Cinema } from '../../api/types.ts';
 import { locale } from '../../text/language.ts';
 import { setUp as text } from '../../text/set-up.ts';
@@ -10,7 +11,6 @@ import { Button } from '../../ui/button.tsx';
 import { format } from '../../ui/time.ts';
 import { type Options, SelectField, TextField } from '../frame/fields.tsx';
 import { type FormState, invalid } from '../frame/form.tsx';
-import { allPages } from '../frame/lists.ts';
 import { countryOptions } from '../frame/places.ts';
 import { likelyZone, parsePoint, usualCurrency, zonesOf } from './place.ts';
 

@@ -1,4 +1,5 @@
 import { call } from '../../api/client.ts';
+import { allPages } from '../../api/pages.ts';
 import type { Show } from '../../api/types.ts';
 import { delay as text } from '../../text/delay.ts';
 import { Dialog } from '../../ui/dialog.tsx';
@@ -19,8 +20,12 @@ export const canBeDelayed = ({ status, starts_at, ends_at }: Show, now: number):
 
 async function nextInHall({ id, cinema_id, hall_id, starts_at }: Show): Promise<Show | undefined> {
   const query = { from: starts_at, limit: 100 };
-  const { items } = await call('get', '/v1/cinemas/{id}/shows', { path: { id: cinema_id }, query });
-  return items.find(other => other.id !== id && other.hall_id === hall_id && other.status === 'scheduled');
+  const isNext = (other: Show) => other.id !== id && other.hall_id === hall_id && other.status === 'scheduled';
+  const shows = await allPages(
+    cursor => call('get', '/v1/cinemas/{id}/shows', { path: { id: cinema_id }, query: { ...query, cursor } }),
+    isNext,
+  );
+  return shows.find(isNext);
 }
 
 interface Props {

@@ -3,6 +3,7 @@
 import { useEffect, useState } from 'preact/hooks';
 
 import { call, read } from '../../api/client.ts';
+import { allPages } from '../../api/pages.ts';
 import { Problem } from '../../api/problem.ts';
 import { visitor, type Visitor } from '../../api/session.ts';
 import { store, stored } from '../../api/storage.ts';
@@ -11,7 +12,6 @@ import type { Cinema } from '../../api/types.ts';
 import { locale } from '../../text/language.ts';
 import { useLoad } from '../../ui/hooks.ts';
 import { covers, type Grant, isForPlanners, isForStaff, isScoped } from './grants.ts';
-import { allPages } from './lists.ts';
 
 /** The cinema that the page is about. */
 let workplace: Cinema | undefined;

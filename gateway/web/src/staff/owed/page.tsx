@@ -4,6 +4,7 @@
 import { useState } from 'preact/hooks';
 
 import { call } from '../../api/client.ts';
+import { allPages } from '../../api/pages.ts';
 import type { Cinema, Money } from '../../api/types.ts';
 import { bookings } from '../../text/bookings.ts';
 import { owed as text } from '../../text/owed.ts';
@@ -13,7 +14,6 @@ import { money } from '../../ui/money.ts';
 import { instant } from '../../ui/time.ts';
 import { toast } from '../../ui/toast.tsx';
 import { PayOut } from '../bookings/owed.tsx';
-import { allPages } from '../frame/lists.ts';
 import { ShiftBar } from '../frame/shift.tsx';
 import { mountOffice } from '../frame/staff-page.tsx';
 import { Loaded, PageHead, Table } from '../frame/table.tsx';
@@ -102,7 +102,11 @@ function OwedPage({ cinema, cinemas }: { cinema: Cinema | undefined; cinemas: Ci
 
 function Row({ owed, onPay }: { owed: Owed; onPay: () => void }) {
   const { id, reservation_id, reference, method, created_at, reason, amount } = owed;
-  const waits = { cash_not_collected: text.cashWaits, terminal_refund_due: text.terminalWaits }[reason ?? ''];
+  const waits = {
+    cash_not_collected: text.cashWaits,
+    terminal_refund_due: text.terminalWaits,
+    sold_after_backup: text.soldAfterBackup,
+  }[reason ?? ''];
   return (
     <tr>
       <th scope="row">

@@ -1,10 +1,10 @@
 // Loads the halls, and the published shows of a week and of the one before.
 
 import { call, read } from '../../api/client.ts';
+import { allPages } from '../../api/pages.ts';
 import type { Cinema, Show } from '../../api/types.ts';
 import { useLoad } from '../../ui/hooks.ts';
 import { addDays, dayBounds } from '../frame/days.ts';
-import { allPages } from '../frame/lists.ts';
 import { useEvery } from '../frame/use-every.ts';
 
 /** Colleagues plan too, and tickets are sold. */

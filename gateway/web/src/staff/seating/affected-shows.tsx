@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 
 import { call } from '../../api/client.ts';
 import { now } from '../../api/clock.ts';
+import { allPages } from '../../api/pages.ts';
 import { Problem } from '../../api/problem.ts';
 import type { Hall, Show } from '../../api/types.ts';
 import { seating as text } from '../../text/seating.ts';
@@ -11,7 +12,6 @@ import { Button } from '../../ui/button.tsx';
 import { useLoad, useSubmit } from '../../ui/hooks.ts';
 import { dateAndTime } from '../../ui/time.ts';
 import { toast } from '../../ui/toast.tsx';
-import { allPages } from '../frame/lists.ts';
 import { Note } from '../frame/note.tsx';
 import { Table } from '../frame/table.tsx';
 import { MoveDialog } from './move-dialog.tsx';

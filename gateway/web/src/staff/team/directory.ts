@@ -1,13 +1,13 @@
 // The companies, cinemas, regions and roles that a role can name, and the names of roles with their places.
 
 import { call, read } from '../../api/client.ts';
+import { allPages } from '../../api/pages.ts';
 import { Problem } from '../../api/problem.ts';
 import type { components } from '../../api/schema.d.ts';
 import type { Cinema } from '../../api/types.ts';
 import { locale } from '../../text/language.ts';
 import { roleName, roles } from '../../text/roles.ts';
 import { team as text } from '../../text/team.ts';
-import { allPages } from '../frame/lists.ts';
 
 export type Company = components['schemas']['Company'];
 export type Grant = components['schemas']['RoleGrant'];

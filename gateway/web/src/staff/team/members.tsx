@@ -1,13 +1,13 @@
 import { useState } from 'preact/hooks';
 
 import { call } from '../../api/client.ts';
+import { allPages } from '../../api/pages.ts';
 import { visitor } from '../../api/session.ts';
 import { staff } from '../../text/staff.ts';
 import { team } from '../../text/team.ts';
 import { useLoad } from '../../ui/hooks.ts';
 import { toast } from '../../ui/toast.tsx';
 import { Confirm, ifMatch } from '../frame/form.tsx';
-import { allPages } from '../frame/lists.ts';
 import { Loaded, Table } from '../frame/table.tsx';
 import type { Company } from './directory.ts';
 import { ACTIONS, Factor, ResetFactor, RolesDialog, RowButton } from './parts.tsx';

@@ -4,6 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 
 import { call } from '../../api/client.ts';
+import { allPages } from '../../api/pages.ts';
 import { staff } from '../../text/staff.ts';
 import { team as text } from '../../text/team.ts';
 import { Button } from '../../ui/button.tsx';
@@ -58,7 +59,10 @@ function Team({
   const { id } = company;
   const [isInviting, setInviting] = useState(false);
   const invitations = useLoad(
-    async () => (await call('get', '/v1/companies/{id}/invitations', { path: { id }, query: { limit: 200 } })).items,
+    () =>
+      allPages(cursor =>
+        call('get', '/v1/companies/{id}/invitations', { path: { id }, query: { limit: 200, cursor } }),
+      ),
     [id],
   );
   const offer = teamOffer(directory, id);

@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 
 import { call } from '../../api/client.ts';
 import { now } from '../../api/clock.ts';
+import { allPages } from '../../api/pages.ts';
 import type { Show } from '../../api/types.ts';
 import { books } from '../../text/books.ts';
 import { delay } from '../../text/delay.ts';
@@ -15,7 +16,6 @@ import { dotted, ShowFacts } from '../../ui/show-facts.tsx';
 import { clockTime, dateAndTime } from '../../ui/time.ts';
 import { canBeDelayed, DelayDialog } from '../delay/dialog.tsx';
 import { localTime } from '../frame/days.ts';
-import { allPages } from '../frame/lists.ts';
 import { Note } from '../frame/note.tsx';
 import { CountForm } from '../frame/shift.tsx';
 import { BookingDialog, BookingList, Pending } from './booking.tsx';

@@ -4,6 +4,7 @@ import { useEffect, useState } from 'preact/hooks';
 
 import { call } from '../../api/client.ts';
 import { now } from '../../api/clock.ts';
+import { allPages } from '../../api/pages.ts';
 import type { Cinema, Show } from '../../api/types.ts';
 import { staff } from '../../text/staff.ts';
 import { till as text } from '../../text/till.ts';
@@ -12,7 +13,6 @@ import { useLoad, useNow } from '../../ui/hooks.ts';
 import { beginsAt, saleEndsAt } from '../../ui/sale.ts';
 import { clockTime } from '../../ui/time.ts';
 import { addDays, dayBounds } from '../frame/days.ts';
-import { allPages } from '../frame/lists.ts';
 import { Note } from '../frame/note.tsx';
 import { useEvery } from '../frame/use-every.ts';
 import { type Desk, REFRESH_MS } from './desk.ts';
@@ -23,7 +23,8 @@ import { Paged } from './paged.tsx';
 const LATE_MS = 10 * 60_000;
 
 /** The shows of a day. Without a choice that is today, or else the next day that has any. */
-async function load({ id, time_zone }: Cinema, chosen: string | undefined) {
+async function load(cinema: Cinema, chosen: string | undefined): Promise<{ day: string; shows: Show[] }> {
+  const { id, time_zone } = cinema;
   const today = businessDay(time_zone, now());
   const isLater = !!chosen && chosen > today;
   const list = (query: object) =>
@@ -36,9 +37,8 @@ async function load({ id, time_zone }: Cinema, chosen: string | undefined) {
     isOnSale,
   );
   if (shows.length || chosen) return { day, shows };
-  const later = (await list({ from: to })).items.filter(isOnSale);
-  const next = later[0]?.business_date ?? day;
-  return { day: next, shows: later.filter(show => show.business_date === next) };
+  const next = (await allPages(cursor => list({ from: to, cursor }), isOnSale)).find(isOnSale);
+  return next ? load(cinema, next.business_date) : { day, shows };
 }
 
 export type Programme = ReturnType<typeof useProgramme>;

@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 
 import { read } from '../../api/client.ts';
 import { now } from '../../api/clock.ts';
+import { allPages } from '../../api/pages.ts';
 import type { Cinema, Film, Show } from '../../api/types.ts';
 import { delay } from '../../text/delay.ts';
 import { foyer } from '../../text/foyer.ts';
@@ -13,6 +14,7 @@ import { beginsAt, saleEndsAt } from '../../ui/sale.ts';
 import { businessDay, dayName } from '../../ui/business-day.ts';
 import { clockTime } from '../../ui/time.ts';
 import { canBeDelayed, DelayDialog } from '../delay/dialog.tsx';
+import { DemandOfCinema } from '../demand/of-cinema.tsx';
 import { DayChooser } from '../frame/day-chooser.tsx';
 import { localTime } from '../frame/days.ts';
 import { showsOn } from '../frame/lists.ts';
@@ -32,7 +34,9 @@ function Today({ cinema }: { cinema: Cinema }) {
   const [delayed, setDelayed] = useState<Show>();
   const day = chosen ?? today;
   const { data: shows, problem, reload, update } = useLoad(() => showsOn(cinema, day), [day]);
-  const { data: films } = useLoad(() => read('/v1/movies', { query: { showing_in: cinema.id, limit: 200 } }));
+  const { data: films } = useLoad(() =>
+    allPages(cursor => read('/v1/movies', { query: { showing_in: cinema.id, limit: 200, cursor } })),
+  );
   useEvery(REFRESH_MS, reload);
   const { name, date } = dayName(day, today);
   return (
@@ -53,11 +57,12 @@ function Today({ cinema }: { cinema: Cinema }) {
               <Slot
                 key={show.id}
                 show={show}
-                film={films?.items.find(({ id }) => id === show.movie_id)}
+                film={films?.find(({ id }) => id === show.movie_id)}
                 onDelay={() => setDelayed(show)}
               />
             ))}
           </ul>
+          <DemandOfCinema id={cinema.id} />
           <p class="actions">
             <a href={`/foyer/${cinema.id}`} target="_blank" rel="noreferrer">
               {foyer.open}

@@ -124,10 +124,7 @@ test('an admin sets up a cinema, a customer buys a ticket, and an invited cashie
   const cashier = await inviteCashier(admin);
 
   const customer = await visit('/');
-  await customer
-    .getByRole('link', { name: /Lighthouse/ })
-    .last()
-    .click();
+  // The only cinema needs no choice.
   await customer.getByText('Screen 1: Step-free access').waitFor();
   await customer.getByRole('link', { name: /^20:00/ }).click();
   // As usual in Ireland; most countries of the euro write "12,50 €".
