@@ -78,6 +78,7 @@ pub struct PositionedRecord {
 pub(crate) struct Touched {
     /// The show's own data, such as its times and its status.
     pub facts: bool,
+    pub waiting_list: bool,
     /// The flag says whether the object was created in these entries, so that the tables contain no row of it yet.
     pub reservations: BTreeMap<ReservationId, bool>,
     pub payments: BTreeMap<PaymentId, bool>,
@@ -302,6 +303,7 @@ impl Touched {
 
     fn extend(&mut self, other: Self) {
         self.facts |= other.facts;
+        self.waiting_list |= other.waiting_list;
         other.reservations.into_iter().for_each(|(id, began)| mark(&mut self.reservations, id, began));
         other.payments.into_iter().for_each(|(id, began)| mark(&mut self.payments, id, began));
         self.refunds.extend(other.refunds);
@@ -314,6 +316,7 @@ impl Touched {
     }
 
     pub fn add(&mut self, group: &CommandRecord) {
+        self.waiting_list |= group.events.iter().any(|event| matches!(event, Event::Waiting(_)));
         for facts in group.events.iter().map(Event::facts) {
             self.facts |= facts.touches_show;
             if let Some(touch) = facts.reservation {

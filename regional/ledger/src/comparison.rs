@@ -62,6 +62,9 @@ impl Ledger {
         if show.book.as_ref().is_some_and(|book| !self.gift_codes.agrees_with(book)) {
             found.push((Fault::Fold, "the fold has other balances than the events".into()));
         }
+        if !self.waiting.agrees_with(show) {
+            found.push((Fault::Fold, "the fold has another waiting list than the events".into()));
+        }
         if !self.baskets_agree_with(show) {
             found.push((Fault::Fold, "the fold has other baskets than the events".into()));
         }

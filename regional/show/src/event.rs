@@ -75,6 +75,7 @@ written_and_read! {
         /// Only in books, which have no other events except `Led`.
         Book(Box<BookEvent>),
         Voucher(Box<VoucherEvent>),
+        Waiting(Box<crate::waiting::WaitingEvent>),
         Basket(Box<crate::baskets::BasketEvent>),
         /// Begins a journal of records, which has no other events except `Stored` and `Led`.
         RecordsOpened {

@@ -9,6 +9,7 @@ use crate::book::BookEvent;
 use crate::exchange::ExchangeCommand;
 use crate::versions::{COMPANY_CARDS, DELAYS, MONEY, ORDERS, PAY_AT_COUNTER, PROGRAMME, RECORDS, version_if};
 use crate::vouchers::{VoucherCommand, VoucherEvent};
+use crate::waiting::WaitingEvent;
 use crate::{Command, Event, GivenBack, Handout, ScanPurpose};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -199,6 +200,15 @@ impl Event {
             }
             Self::ExchangeDeclined { .. } | Self::TransferReturned { .. } => Facts::NONE.since(ORDERS),
 
+            Self::Waiting(event) => match **event {
+                WaitingEvent::Offered { .. } => Facts::NONE.notifies(),
+                WaitingEvent::Paused { .. } => Facts::NONE.audited(),
+                WaitingEvent::Joined(_) | WaitingEvent::Reduced { .. } | WaitingEvent::Left { .. } => {
+                    Facts::NONE
+                }
+            }
+            .since(crate::versions::WAITING),
+
             // A store carries its own audit lines.
             Self::RecordsOpened { .. } | Self::Stored(_) => Facts::NONE.since(RECORDS),
 
@@ -358,7 +368,7 @@ impl Command {
                 }
             },
 
-            Self::Book(_) | Self::Store(_) => plain,
+            Self::Book(_) | Self::Store(_) | Self::Waiting(_) => plain,
             // Its request checks the till once, because nothing may refuse a decided basket.
             Self::Basket(_) => plain,
             Self::ImportCards(_) | Self::ImportTickets { .. } => plain,

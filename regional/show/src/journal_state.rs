@@ -66,6 +66,11 @@ impl JournalState {
         self.as_show().map_or_else(Vec::new, |show| due(show, now))
     }
 
+    /// The record that must come next, in the same entry as the last one. See [`crate::waiting`].
+    pub fn next_offer(&self, now: Timestamp) -> Option<CommandRecord> {
+        crate::waiting::next_offer(self.as_show()?, now)
+    }
+
     pub fn next_deadline(&self) -> Option<Timestamp> {
         self.as_show()?.next_deadline()
     }

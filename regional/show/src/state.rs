@@ -61,6 +61,7 @@ pub struct Show {
     /// Present if the journal is a book of gift cards and vouchers, and not a show.
     pub book: Option<Box<Book>>,
     pub(crate) baskets: crate::baskets::Baskets,
+    pub waiting: crate::waiting::WaitingList,
     /// Blocked seats, each with the reason.
     pub blocks: BTreeMap<u32, String>,
     /// Categories that occur in the journal, but not in the first price list.
@@ -95,7 +96,7 @@ impl Show {
 packed!(struct Show {
     plan, terms, series, movements, status, returns_kept, starts_at, delay_min, time_changes, on_sale_at, revision, seq, last_at,
     led_at, seats, reservations, payments, refunds, strays, redemptions, applied_redemptions, book, baskets, blocks,
-    more_categories, imported, exchanges, seat_holds, admissions, interventions, keys, deadlines,
+    more_categories, imported, exchanges, seat_holds, admissions, interventions, keys, deadlines, waiting,
 } without { tickets, buyers, nonces });
 packed!(
     enum ShowStatus {

@@ -156,12 +156,17 @@ impl Stage {
         self.next
     }
 
-    /// Decides a command, and appends its events as one entry.
+    /// Decides a command, and appends its events and the offers that follow from them as one entry.
     pub fn submit(&mut self, request: CommandRequest) -> Decision {
         let decision = decide_at(&self.show, &request, self.now, self.version);
         if let Decision::Do(events) = &decision {
             let (by, key, trace) = (request.by, request.key, request.trace);
             self.append(CommandRecord { at: self.now, by, key, trace, from: None, events: events.clone() });
+            let entry = self.journal.last_mut().unwrap();
+            while let Some(offer) = crate::waiting::next_offer(&self.show, self.now) {
+                self.show.apply_group(self.show.seq, entry.len(), &offer).unwrap();
+                entry.push(offer);
+            }
         }
         decision
     }

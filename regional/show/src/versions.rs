@@ -23,6 +23,8 @@ pub const BASKETS: u32 = 3;
 pub const PAY_AT_COUNTER: u32 = 3;
 /// The version that introduced delays of shows.
 pub const DELAYS: u32 = 3;
+/// The version that introduced waiting lists.
+pub const WAITING: u32 = 3;
 
 /// `version` if a field that it introduced is used, and otherwise the first version.
 pub(crate) fn version_if(is_used: bool, version: u32) -> u32 {

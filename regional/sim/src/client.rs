@@ -158,6 +158,9 @@ impl World {
             let (what, request) = self.choose_store(show);
             return Some((show, what, request));
         }
+        if self.setup.emphasis == crate::Emphasis::WaitingLists && self.chance.chance(200) {
+            return Some((show, "wait", Some(self.choose_waiting(user))));
+        }
         let known = self.known(show, user);
         self.choose_request(show, user, &known).map(|(what, request)| (show, what, request))
     }

@@ -50,6 +50,7 @@ impl Counts {
         self.add_named(format!("event: {}", first_word(event)));
         match event {
             Happened::Book(event) => self.add_named(format!("book: {}", first_word(event))),
+            Happened::Waiting(event) => self.add_named(format!("waiting: {}", first_word(event))),
             Happened::Voucher(event) => self.add_named(format!("voucher: {}", first_word(event))),
             Happened::RefundStarted { keeps_seats: true, .. } => self.add("refund: names its lines"),
             _ => {}

@@ -52,21 +52,19 @@ impl World {
         let seq = led_show.log.len() as u64 + 1;
         let (mut groups, mut waiting) = (Vec::new(), Vec::new());
         let mut wrong = None;
-        let mut into = |states: &mut States, group: CommandRecord, groups: &mut Vec<Rc<CommandRecord>>| {
-            match Rc::make_mut(&mut states.decided).apply_group(seq, groups.len(), &group) {
-                Ok(()) => groups.push(Rc::new(group)),
-                Err(why) => wrong = Some(why),
+        // Applies a record, if there is one, and the offers to the waiting list that follow.
+        let mut into = |states: &mut States, mut group: Option<CommandRecord>, groups: &mut Vec<Rc<_>>| {
+            while wrong.is_none()
+                && let Some(next) = group.take().or_else(|| states.decided.next_offer(now))
+            {
+                wrong = Rc::make_mut(&mut states.decided).apply_group(seq, groups.len(), &next).err();
+                groups.push(Rc::new(next));
             }
         };
         let lapsed = states.decided.due(now);
-        if !lapsed.is_empty() {
-            lapsed.iter().for_each(|event| self.counts.happened(event));
-            into(
-                states,
-                CommandRecord { at: now, by: None, key: None, trace: None, from: None, events: lapsed },
-                &mut groups,
-            );
-        }
+        lapsed.iter().for_each(|event| self.counts.happened(event));
+        let due = CommandRecord { at: now, by: None, key: None, trace: None, from: None, events: lapsed };
+        into(states, Some(due).filter(|due| !due.events.is_empty()), &mut groups);
         for (request, reply_to) in messages {
             let answer = match states.decided.decide(&request, now, version) {
                 Decision::Do(events) => {
@@ -81,8 +79,9 @@ impl World {
                         from: None,
                         events,
                     };
-                    into(states, group, &mut groups);
-                    Answer::Group { index: groups.len() - 1, repeated: false }
+                    let index = groups.len();
+                    into(states, Some(group), &mut groups);
+                    Answer::Group { index, repeated: false }
                 }
                 Decision::Repeat { seq: at, index } if at == seq => {
                     Answer::Group { index: index as usize, repeated: true }

@@ -31,6 +31,7 @@ mod tills;
 mod trace;
 mod truth;
 mod view;
+mod waiting;
 mod world;
 pub mod year;
 

@@ -21,12 +21,14 @@ fn main() -> ExitCode {
     many(number("FIRST").unwrap_or(1), number("SEEDS").unwrap_or(2_000))
 }
 
-fn has_tills() -> bool {
-    std::env::var("TILLS").is_ok_and(|value| value == "1")
+/// The scenario that a variable selects, with the variable's name.
+fn scenario() -> Option<(&'static str, Emphasis)> {
+    let all = [("TILLS", Emphasis::Tills), ("WAITING", Emphasis::WaitingLists)];
+    all.into_iter().find(|(name, _)| std::env::var(name).is_ok_and(|value| value == "1"))
 }
 
 fn run(seed: u64, in_words: bool) -> Run {
-    run_with(seed, None, has_tills().then_some(Emphasis::Tills), in_words)
+    run_with(seed, None, scenario().map(|(_, emphasis)| emphasis), in_words)
 }
 
 fn replay(seed: u64) -> ExitCode {
@@ -98,10 +100,10 @@ fn many(first: u64, seeds: u64) -> ExitCode {
     for line in counts.lines() {
         println!("{line}");
     }
-    let never = if has_tills() {
-        counts.missing_at_tills()
-    } else {
-        counts.missing().into_iter().map(Into::into).collect()
+    let never = match scenario() {
+        Some((_, Emphasis::Tills)) => counts.missing_at_tills(),
+        Some((_, Emphasis::WaitingLists)) => counts.missing_in_waiting_lists(),
+        _ => counts.missing().into_iter().map(Into::into).collect(),
     };
     for missing in never {
         println!("   never: {missing}");
@@ -120,6 +122,9 @@ fn many(first: u64, seeds: u64) -> ExitCode {
         println!("{line}");
     }
     print_result(&run);
-    println!("replay: make sim SEED={seed}{}", if has_tills() { " TILLS=1" } else { "" });
+    println!(
+        "replay: make sim SEED={seed}{}",
+        scenario().map_or_else(String::new, |(name, _)| format!(" {name}=1"))
+    );
     ExitCode::FAILURE
 }

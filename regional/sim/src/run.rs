@@ -93,7 +93,9 @@ impl World {
         } else {
             (0..setup.shows).map(|no| setup::facts(no, &homes(no), &mut chance)).collect()
         };
-        if let Some(last) = facts
+        if setup.emphasis == Emphasis::WaitingLists {
+            facts.iter_mut().for_each(crate::waiting::make_scarce);
+        } else if let Some(last) = facts
             .last_mut()
             .filter(|_| day.is_none() && !setup.has_tills() && crate::records::has_records(seed))
         {
@@ -308,6 +310,7 @@ impl World {
             self.check_tills();
         }
         let history = self.recorded();
+        self.count_offers(&history);
         if self.broken.is_none() {
             let verdict = history::check(&history);
             if let Some(wrong) = verdict.wrong.first() {

@@ -81,12 +81,14 @@ pub enum Emphasis {
     TimeoutsCancel,
     /// Any kinds, while tills sell baskets. Used only on request.
     Tills,
+    /// Any kinds, while customers wait for sold-out shows. Used only on request.
+    WaitingLists,
 }
 
 impl Emphasis {
     fn kinds(self, chance: &mut Random) -> u64 {
         let of: &[u64] = match self {
-            Self::Anything | Self::Tills => return chance.below(1 << 15),
+            Self::Anything | Self::Tills | Self::WaitingLists => return chance.below(1 << 15),
             Self::ReplicaSets => &[0, 1, 2, 3, 5, 11, 13, 13, 13],
             Self::RapidChanges => return 1 << 11 | 1 << 13,
             Self::UncommittedTails => &[0, 1, 2, 4, 5, 11, 14],
@@ -153,6 +155,7 @@ impl Setup {
             Emphasis::StaleTail => (3, 4, (20, 150)),
             Emphasis::LateAppend => (5, 6, (10, 60)),
             Emphasis::Timeouts | Emphasis::TimeoutsCancel => return self.timeouts(),
+            Emphasis::WaitingLists => return Self { shows: 1, clients: 8, chaos: 35_000, ..self },
             Emphasis::Tills => {
                 let (shows, page) = (crate::tills::JOURNALS, usize::MAX);
                 return Self {

@@ -71,6 +71,10 @@ fn audit_fields(show: &Show, group: &CommandRecord, event: &Event) -> Option<Aud
             let before = was.map(|was| json!({ "starts_at": was }));
             ("show.reschedule", id, before, Some(json!({ "starts_at": starts_at })))
         }
+        Event::Waiting(event) => {
+            let show::waiting::WaitingEvent::Paused { paused } = **event else { return undescribed() };
+            ("show.waiting_list", id, Some(json!({ "paused": !paused })), Some(json!({ "paused": paused })))
+        }
         Event::Delayed { minutes, was } => {
             ("show.delay", id, Some(json!({ "delay_min": was })), Some(json!({ "delay_min": minutes })))
         }

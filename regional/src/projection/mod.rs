@@ -15,6 +15,7 @@ mod rows;
 mod table;
 #[cfg(test)]
 mod tests;
+mod waiting;
 mod write;
 
 use std::collections::{HashMap, HashSet};
@@ -127,7 +128,7 @@ impl Projector {
     /// Runs until `stop` is cancelled.
     pub async fn run(self, stop: CancellationToken) {
         let mut memory = Memory::default();
-        let mut sweep = tokio::time::interval(SWEEP);
+        let mut sweep = tokio::time::interval(common::solo::relaxed(SWEEP));
         loop {
             tokio::select! {
                 () = stop.cancelled() => return,

@@ -12,6 +12,7 @@ use uuid::Uuid;
 use super::movements::MovementRows;
 use super::rows::Rows;
 use super::table::{Table, name};
+use super::waiting::WaitingRows;
 use crate::audit::{self, Line};
 use crate::notices::{self, Notice};
 
@@ -63,6 +64,7 @@ impl Rows {
             table.write(transaction).await?;
         }
         self.used_cancellations_table().write(transaction).await?;
+        WaitingRows::write(&self.waiting_lists, transaction).await?;
         let audit_lines: Vec<Line> =
             std::mem::take(&mut self.audit_lines).into_iter().map(|(_, line)| line).collect();
         audit::put(transaction, &audit_lines).await?;

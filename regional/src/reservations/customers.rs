@@ -37,7 +37,7 @@ pub(super) async fn reveal(
 }
 
 /// Leaves out erased accounts. `None` while `global` is unavailable.
-pub(super) async fn describe(app: &App, users: BTreeSet<UserId>) -> Option<BTreeMap<UserId, CustomerView>> {
+pub(crate) async fn describe(app: &App, users: BTreeSet<UserId>) -> Option<BTreeMap<UserId, CustomerView>> {
     if users.is_empty() {
         return Some(BTreeMap::new());
     }

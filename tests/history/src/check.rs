@@ -317,6 +317,7 @@ impl Checker<'_> {
 fn invariant(fault: Fault) -> &'static str {
     match fault {
         Fault::SeatTwice | Fault::Ticket | Fault::Fold => "S1",
+        Fault::Waiting => "waiting",
         Fault::Payment | Fault::Basket => "S5",
         Fault::KeyTwice | Fault::ReservedTwice | Fault::StartedTwice => "S7",
     }

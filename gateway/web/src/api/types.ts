@@ -5,6 +5,7 @@ import type { components } from './schema.d.ts';
 type Schemas = components['schemas'];
 
 export type Money = Schemas['Money'];
+export type WaitingEntry = Schemas['WaitingEntry'];
 export type Film = Schemas['ListedMovie'];
 export type FilmDetails = Schemas['MovieDetails'];
 export type HallConflict = Schemas['HallConflict'];

@@ -220,6 +220,7 @@ impl Task {
                 CommandRecord { at: now, by: None, key: None, trace: None, from: None, events: expired };
             self.decide_into(&mut groups, group, seq)?;
         }
+        self.offer_seats(&mut groups, now, seq)?;
         let mut waiting = Vec::with_capacity(messages.len());
         let version = self.leaders.0.deps.view.version();
         for Message { request, answer } in messages {
@@ -237,6 +238,7 @@ impl Task {
                     let from = request.from.clone().filter(|_| is_audited());
                     let group = CommandRecord { at: now, by, key, trace, from, events };
                     let group = self.decide_into(&mut groups, group, seq)?;
+                    self.offer_seats(&mut groups, now, seq)?;
                     Ok(CommandResult::Done { group, repeated: false })
                 }
                 // The first command with this key may be in the same batch.
@@ -260,6 +262,19 @@ impl Task {
             last.waiting.extend(waiting);
         } else {
             self.answer(waiting, None);
+        }
+        Ok(())
+    }
+
+    /// Serves the waiting list before the next command can take the free seats.
+    fn offer_seats(
+        &mut self,
+        groups: &mut Vec<Arc<CommandRecord>>,
+        now: Timestamp,
+        seq: u64,
+    ) -> Result<(), &'static str> {
+        while let Some(offer) = self.pending.state_mut().next_offer(now) {
+            self.decide_into(groups, offer, seq)?;
         }
         Ok(())
     }

@@ -24,7 +24,7 @@ pub(super) fn held_to(checks: Checks<'_>, by_staff: bool) -> Result<Vec<Rule>, R
     Ok(waived)
 }
 
-pub(super) fn within_limit(show: &Show, seats: usize) -> Result<(), Refusal> {
+pub(crate) fn within_limit(show: &Show, seats: usize) -> Result<(), Refusal> {
     match show.plan.facts.rules.max_seats_per_customer {
         Some(limit) if seats > limit as usize => Err(Refusal::SeatLimit { limit }),
         _ => Ok(()),
@@ -71,8 +71,10 @@ pub(super) fn had(show: &Show, customer: Option<UserId>, now: Timestamp) -> Had 
     let mut had = Had { seats: 0, held_since: None };
     for reservation in show.of_customer(customer) {
         had.seats += reservation.seats.len();
-        // The quota limits the seats that wait for the counter.
-        let is_hold = !reservation.has_tickets() && !reservation.pays_at_counter;
+        // The quota limits the seats that wait for the counter, and the waiting list its offers.
+        let is_hold = !reservation.has_tickets()
+            && !reservation.pays_at_counter
+            && show.waiting.offered(reservation.id).is_none();
         if is_hold && now < held_until(show, &reservation) + show.plan.hold() {
             let since = reservation.held_since.time();
             had.held_since = Some(had.held_since.map_or(since, |earlier| earlier.min(since)));
@@ -152,7 +154,7 @@ pub(super) fn no_barred_seats(
 /// more seats than this many customers may have, they are treated as those of one hoarder.
 const CUSTOMERS_AT_AN_ADDRESS: u32 = 10;
 
-pub(super) fn within_address_limit(
+pub(crate) fn within_address_limit(
     show: &Show,
     customer: Option<UserId>,
     origin: Option<Origin>,

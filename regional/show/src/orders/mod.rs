@@ -28,7 +28,7 @@ pub use decide::{acts_as_staff, chosen, due};
 pub use events::{Before, Cancellation, Origin, Rule, SeatLine};
 pub use items::quote_items;
 pub(crate) use items::{cancel_items, change_items, hand_out, order_items};
-pub(crate) use limits::within_change_limit;
+pub(crate) use limits::{within_address_limit, within_change_limit, within_limit};
 pub(crate) use rights::TimeChange;
 pub use rights::{Right, right_to_cancel};
 pub(crate) use seat_holds::SeatHolds;

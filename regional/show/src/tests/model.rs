@@ -100,6 +100,12 @@ fn random_delays_and_reservations_for_the_counter_are_decided_as_the_slow_model_
     explore(15, &story::stories_of_the_counter(STEPS), run_case, &goals);
 }
 
+#[test]
+fn random_waiting_lists_get_the_offers_that_the_slow_model_makes() {
+    let goals = ["Joined", "Reduced", "Left", "Paused", "an offer", "Extended", "Lapsed"];
+    explore(15, &story::stories_of_waiting(STEPS), run_case, &goals);
+}
+
 /// Runs stories with this percentage of `MODEL_COMMANDS`. They must reach the events and refusals in `goals`.
 fn explore<S: std::fmt::Debug>(
     percent: u64,

@@ -20,6 +20,7 @@ pub(super) const ALL: &[&str] = &[
     super::halls::FORMAT_1_HALLS,
     super::imports::FORMAT_1_IMPORTS,
     super::programme::FORMAT_1_PROGRAMME,
+    super::waiting::FORMAT_1_WAITING,
 ];
 
 pub(super) fn folded(sample: &str) -> Show {

@@ -5,6 +5,7 @@ mod damaged;
 mod holds;
 mod money;
 mod mutants;
+mod waiting;
 mod year;
 
 /// A size for the short or the long form.

@@ -68,7 +68,7 @@ pub(super) async fn forget(
     show: ShowId,
     lists: bool,
 ) -> Result<(), tokio_postgres::Error> {
-    for table in ["tickets", "refunds", "hall_bookings"] {
+    for table in ["tickets", "refunds", "hall_bookings", "waiting_entries"] {
         transaction.execute(&format!("DELETE FROM {table} WHERE show_id = $1"), &[&show.0]).await?;
     }
     if lists {

@@ -81,6 +81,7 @@ async fn rest(store: &Store, year: i16) -> anyhow::Result<u64> {
         ("payments", "show_id"),
         ("movements", "show_id"),
         ("used_cancellations", "show_id"),
+        ("waiting_entries", "show_id"),
         ("shows", "id"),
         ("projected", "show_id"),
         ("snapshots", "show_id"),

@@ -48,6 +48,8 @@ pub enum Rule {
     Snapshot,
     /// A basket is sold in part, twice, or not as its day has decided.
     Basket,
+    /// Somebody on a waiting list was skipped, or got a wrong offer.
+    Waiting,
 }
 
 impl Rule {
@@ -61,7 +63,13 @@ impl Rule {
             Self::Payment | Self::Basket => Some("S5"),
             Self::ReadModel | Self::Orphan => Some("S6"),
             Self::KeyTwice => Some("S7"),
-            Self::Time | Self::Fold | Self::Archived | Self::Ticket | Self::Registry | Self::Snapshot => None,
+            Self::Time
+            | Self::Fold
+            | Self::Archived
+            | Self::Ticket
+            | Self::Registry
+            | Self::Snapshot
+            | Self::Waiting => None,
         }
     }
 }
@@ -75,6 +83,7 @@ impl From<Fault> for Rule {
             Fault::KeyTwice => Self::KeyTwice,
             Fault::Ticket => Self::Ticket,
             Fault::Basket => Self::Basket,
+            Fault::Waiting => Self::Waiting,
         }
     }
 }

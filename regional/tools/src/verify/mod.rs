@@ -313,6 +313,7 @@ async fn orphans(store: &Store) -> anyhow::Result<Vec<Breach>> {
         ("tickets", "show_id"),
         ("movements", "show_id"),
         ("used_cancellations", "show_id"),
+        ("waiting_entries", "show_id"),
     ] {
         let select = format!(
             "SELECT DISTINCT t.{column} FROM {table} t

@@ -52,7 +52,7 @@ pub(super) async fn compare(
 type Table = BTreeMap<String, Map<String, Value>>;
 
 /// The rows that the state requires, by table and id.
-fn expected(state: &Show) -> [(&'static str, Table); 8] {
+fn expected(state: &Show) -> [(&'static str, Table); 9] {
     let facts = &state.plan.facts;
     let show = row(json!({
         "cinema_id": facts.cinema.0, "hall_id": facts.hall.0, "movie_id": facts.movie.0,
@@ -109,6 +109,7 @@ fn expected(state: &Show) -> [(&'static str, Table); 8] {
         ("tickets", tickets.collect()),
         ("movements", movements(state)),
         ("used_cancellations", used_cancellations(state)),
+        ("waiting_entries", waiting_entries(state)),
     ]
 }
 
@@ -134,6 +135,17 @@ fn movements(state: &Show) -> Table {
         (format!("{}/{}", l.receipt, l.part), row)
     });
     money.chain(lines).collect()
+}
+
+fn waiting_entries(state: &Show) -> Table {
+    let rows = (1_u32..).zip(state.waiting.queue()).map(|(place, entry)| {
+        let show::waiting::Application { customer, wish, .. } = entry.application;
+        let row = row(json!({
+            "customer": customer.0, "seats": wish.seats, "wheelchair": wish.wheelchair, "joined_at": entry.joined_at,
+        }));
+        (place.to_string(), row)
+    });
+    rows.collect()
 }
 
 fn used_cancellations(state: &Show) -> Table {
@@ -250,6 +262,7 @@ async fn rows(snapshot: &Transaction<'_>, table: &str, show: ShowId) -> Result<T
         "projected" => ("show_id", "show_id::text"),
         "movements" => ("show_id", "number || '/' || part"),
         "used_cancellations" => ("show_id", "own::text || '/' || number"),
+        "waiting_entries" => ("show_id", "place::text"),
         _ => ("show_id", "own::text"),
     };
     let of_view = if table == "shows" { OF_VIEW } else { "" };

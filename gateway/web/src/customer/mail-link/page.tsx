@@ -12,6 +12,7 @@ import { Field } from '../../ui/field.tsx';
 import { useSubmit } from '../../ui/hooks.ts';
 import { mount, setTitle } from '../../ui/mount.tsx';
 import { ProblemNote } from '../../ui/problem.tsx';
+import { unconfirmedWish } from '../waiting/unconfirmed.ts';
 
 const isReset = location.pathname.endsWith('/reset');
 const token = new URLSearchParams(location.search).get('token') ?? '';
@@ -27,6 +28,8 @@ function MailLink() {
     // A signed-in account gets its guests' orders with a new token. After a failure that only takes longer.
     if (!isReset) await renew().catch(() => undefined);
     setDone(true);
+    const wish = unconfirmedWish();
+    if (wish && !isReset) location.replace(`/waiting/${wish.show}`);
   });
   const title = isReset ? text.resetTitle : text.verifyTitle;
   setTitle(title);

@@ -72,6 +72,7 @@ export const audit: typeof en = {
     'show.terms': 'hat Gebühren und Bedingungen von {show} geändert',
     'show.delay': 'hat die Verspätung von {show} geändert',
     'show.seat_limit': 'hat die Höchstzahl an Plätzen für {show} geändert',
+    'show.waiting_list': 'hat die Warteliste für {show} angehalten oder fortgesetzt',
     'show.block': 'hat {seats} für {show} gesperrt',
     'show.unblock': 'hat {seats} für {show} freigegeben',
     'show.cancel': 'hat {show} abgesagt',

@@ -72,6 +72,7 @@ export const audit = {
     'show.terms': 'changed the fees and terms of {show}',
     'show.delay': 'changed the delay of {show}',
     'show.seat_limit': 'changed the limit on seats for {show}',
+    'show.waiting_list': 'paused or resumed the waiting list of {show}',
     'show.block': 'took {seats} off sale for {show}',
     'show.unblock': 'put {seats} back on sale for {show}',
     'show.cancel': 'canceled {show}',

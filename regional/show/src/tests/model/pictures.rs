@@ -26,6 +26,7 @@ pub struct Picture {
     pub details: ShowDetails,
     pub prices: Vec<PriceLine>,
     pub limit: Option<u32>,
+    pub waiting: Vec<crate::waiting::Application>,
 }
 
 #[derive(Debug, PartialEq)]
@@ -92,6 +93,7 @@ pub fn of_show(show: &Show) -> Picture {
         details: show.plan.facts.details.clone(),
         prices: show.plan.facts.prices.clone(),
         limit: show.plan.facts.rules.max_seats_per_customer,
+        waiting: show.waiting.queue().map(|entry| entry.application.clone()).collect(),
     }
 }
 
@@ -119,6 +121,7 @@ pub fn of_model(slow: &Slow) -> Picture {
         details: slow.facts.details.clone(),
         prices: slow.facts.prices.clone(),
         limit: slow.facts.rules.max_seats_per_customer,
+        waiting: slow.list.queue.clone(),
     }
 }
 
@@ -133,7 +136,7 @@ pub fn whole(show: &Show) -> String {
         show.payments,
         show.refunds,
         (&show.blocks, &show.strays, &show.exchanges, &show.redemptions, &show.movements),
-        (&show.deadlines, &show.keys),
+        (&show.deadlines, &show.keys, &show.waiting),
         &show.admissions,
         &show.seat_holds
     )
