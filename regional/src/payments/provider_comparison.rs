@@ -204,6 +204,12 @@ impl ProviderComparison {
                 if stray::update_stray(&self.app, id, amount).await.map_err(SettlementError::Database)? {
                     return Ok(());
                 }
+                // One server loses sales only by a restore, and then of many hours: the customer may have seen the film.
+                if common::solo::is_on() {
+                    let owed = Money::new(amount, listed.currency);
+                    let listing = stray::add_stray(&self.app, id, owed, stray::AFTER_BACKUP);
+                    return listing.await.map_err(SettlementError::Database);
+                }
                 tracing::error!(payment = %id, amount, "the provider has a payment that no journal contains; refunding it");
                 let target = Target { id, reference: listed.reference.as_deref() };
                 saga::refund_unknown_payment(&self.app, target, amount).await

@@ -1,9 +1,13 @@
 //! Records stray charges: charges at the provider that no journal contains. Staff find them in the list of owed money.
 
 use anyhow::Context;
-use common::{Money, PaymentId};
+use common::{Money, PaymentId, RegionName};
+use deadpool_postgres::Pool;
 
 use crate::app::App;
+
+/// The reason of a charge whose sale a restore has lost.
+pub(super) const AFTER_BACKUP: &str = "sold_after_backup";
 
 const ADD_STRAY: &str = "
 INSERT INTO stray_charges AS c (show_id, own, home, amount, currency, reason) VALUES ($1, $2, $3, $4, $5, $6)
@@ -17,14 +21,24 @@ pub(super) async fn add_stray(
     amount: Money,
     reason: &str,
 ) -> anyhow::Result<()> {
-    let client = app.pool.get().await?;
-    let (show, own) = (payment.show().0, payment.own().to_vec());
     if amount.amount == 0 {
         let delete = "DELETE FROM stray_charges WHERE show_id = $1 AND own = $2 AND refunded_at IS NULL";
-        client.execute(delete, &[&show, &own]).await?;
+        app.pool.get().await?.execute(delete, &[&payment.show().0, &payment.own().to_vec()]).await?;
         return Ok(());
     }
     let home = app.home_region(payment.show()).context("a payment of an unknown region")?;
+    insert(&app.pool, &home, payment, amount, reason).await
+}
+
+pub(super) async fn insert(
+    pool: &Pool,
+    home: &RegionName,
+    payment: PaymentId,
+    amount: Money,
+    reason: &str,
+) -> anyhow::Result<()> {
+    let client = pool.get().await?;
+    let (show, own) = (payment.show().0, payment.own().to_vec());
     let currency = amount.currency.to_string();
     client.execute(ADD_STRAY, &[&show, &own, &home.as_str(), &amount.amount, &currency, &reason]).await?;
     Ok(())

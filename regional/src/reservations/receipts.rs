@@ -4,7 +4,7 @@ use axum::extract::State;
 use axum::response::Response;
 use common::authz::Authorized;
 use common::http::{Json, Path};
-use common::{Money, Problem, ReservationId, ShowId};
+use common::{Money, Problem, ReservationId};
 use jiff::Timestamp;
 use serde::Serialize;
 use show::{Receipt, ReceiptKind, Reservation, Seller, Show};
@@ -13,6 +13,7 @@ use utoipa::ToSchema;
 use super::breakdown::BreakdownView;
 use crate::app::App;
 use crate::commands::with_show_headers;
+use crate::restores::Restores;
 use crate::sales::access::load_authorized;
 use crate::shows::view::local_text;
 
@@ -24,9 +25,10 @@ pub struct ReceiptList {
 
 #[derive(Debug, Serialize, ToSchema)]
 pub struct ReceiptView {
-    /// Each show has its own series.
-    series: ShowId,
-    /// Counts from 1 within the series, without gaps.
+    /// The show's id. After `marquee restore`, shows that existed before continue with `-R` and the time of the restore,
+    /// because lost sales may have had the same numbers.
+    series: String,
+    /// Counts the show's receipts from 1, without gaps.
     #[schema(example = 1)]
     number: u32,
     kind: ReceiptKind,
@@ -43,10 +45,10 @@ pub struct ReceiptView {
 }
 
 impl ReceiptView {
-    pub fn of(show: &Show, receipt: Receipt<'_>) -> Self {
+    pub fn of(show: &Show, receipt: Receipt<'_>, restores: &Restores) -> Self {
         let heading = receipt.heading;
         Self {
-            series: show.id(),
+            series: restores.series(show.id(), show.id(), receipt.at),
             number: receipt.number,
             kind: receipt.kind,
             issued_at: receipt.at,
@@ -75,8 +77,12 @@ pub(super) async fn list(
     Path(id): Path<ReservationId>,
 ) -> Result<Response, Problem> {
     let (handle, reservation) = load_authorized(&app, &authorized, id).await?;
+    let restores = Restores::of(&app, handle.read(|show| show.plan.facts.cinema)).await?;
     let items: Vec<ReceiptView> = handle.read(|show| {
-        show.receipts_of(&reservation).into_iter().map(|receipt| ReceiptView::of(show, receipt)).collect()
+        show.receipts_of(&reservation)
+            .into_iter()
+            .map(|receipt| ReceiptView::of(show, receipt, &restores))
+            .collect()
     });
     Ok(with_show_headers(&handle, Json(ReceiptList { items })))
 }

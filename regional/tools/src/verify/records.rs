@@ -159,6 +159,10 @@ const OF_CINEMAS: &[Kind] = &[
     ("return_schedule", "SELECT id, schedule FROM return_schedules WHERE cinema_id = $1", |_, row| {
         (common::ReturnScheduleId(row.get("id")).to_string(), row.get("schedule"))
     }),
+    ("restore", "SELECT restored_at FROM cinema_restores WHERE cinema_id = $1", |_, row| {
+        let at: Timestamp = row.get("restored_at");
+        (at.to_string(), json!({"at": at}))
+    }),
     ("shift", "SELECT * FROM shifts WHERE cinema_id = $1", shift),
     ("drawer", "SELECT shift_id, drawer FROM drawers WHERE cinema_id = $1", |_, row| {
         (ShiftId(row.get("shift_id")).to_string(), row.get("drawer"))

@@ -39,6 +39,7 @@ const SECTIONS: Entry[][] = [
     ['/staff/companies', pages.companies, isOwner],
     ['/staff/pin', pages.pin, everybody],
   ],
+  [['/staff/health', pages.health, isAdmin]],
 ];
 
 export interface Link {

@@ -32,7 +32,12 @@ export function ReceiptSlip({ basket, isCopy }: { basket: Basket; isCopy: boolea
     <section class="slip-receipt">
       <Seller {...receipt.seller} />
       <p class="ruled">
-        <b>{dotted([`${order.kinds.sale} ${basket.business_date}/${basket.number}`, isCopy && text.copy])}</b>
+        <b>
+          {dotted([
+            `${order.kinds.sale} ${basket.receipt?.series ?? basket.business_date}/${basket.number}`,
+            isCopy && text.copy,
+          ])}
+        </b>
         <br />
         {withYear(basket.created_at_local)}
       </p>
@@ -73,7 +78,7 @@ export function ReceiptSlip({ basket, isCopy }: { basket: Basket; isCopy: boolea
 
 /** Those that `before`, an earlier state of the basket, does not have. Without it, copies of all. */
 export function CreditNoteSlips({ basket, before }: { basket: Basket; before?: Basket }) {
-  const corrects = text.corrects(`${basket.business_date}/${basket.number}`);
+  const corrects = text.corrects(`${basket.receipt?.series ?? basket.business_date}/${basket.number}`);
   const notes = partsOf(basket).flatMap(({ receipts }, at) =>
     receipts.slice(before ? partsOf(before)[at]!.receipts.length : 1),
   );

@@ -12,6 +12,7 @@ export const owed: typeof en = {
   actions: 'Aktionen',
   sum: 'Summe',
   cashWaits: 'Nicht abgeholtes Bargeld',
+  soldAfterBackup: 'Nach der wiederhergestellten Sicherung verkauft',
   terminalWaits: 'Noch nicht am Kartenterminal erstattet',
   refundFailed: 'Die Erstattung ist fehlgeschlagen',
   noBooking: 'Keine Buchung',

@@ -22,6 +22,7 @@ export const staff: typeof en = {
     users: 'Konten',
     policy: 'Rechte',
     keys: 'API-Schlüssel',
+    health: 'Systemzustand',
     audit: 'Protokoll',
     shop: 'Shop',
     settings: 'Einstellungen',

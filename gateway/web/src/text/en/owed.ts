@@ -12,6 +12,7 @@ export const owed = {
   actions: 'Actions',
   sum: 'Sum',
   cashWaits: 'Cash that was not collected',
+  soldAfterBackup: 'Sold after the restored backup',
   terminalWaits: 'Not yet refunded on the card terminal',
   refundFailed: 'The refund failed',
   noBooking: 'No booking',

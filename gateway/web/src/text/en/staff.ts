@@ -23,6 +23,7 @@ export const staff = {
     users: 'Users',
     policy: 'Policy',
     keys: 'API keys',
+    health: 'Health',
     audit: 'Audit log',
     shop: 'Shop',
     settings: 'Settings',
