@@ -17,6 +17,25 @@ pub struct Cli {
 
 #[derive(Subcommand)]
 pub enum Command {
+    /// Set up this machine as a cinema's one server: writes the settings and the keys
+    Init(Box<marquee::server::init::Answers>),
+    /// Run the installation that `init` has set up
+    Serve {
+        /// The installation's file; by default ./marquee.toml, or else /etc/marquee/marquee.toml
+        #[arg(long, value_name = "FILE")]
+        config: Option<PathBuf>,
+        /// Run only the private Postgres, for the separate services that `split` describes
+        #[arg(long)]
+        only_postgres: bool,
+    },
+    /// Write the settings and certificates with which one server grows to several regions
+    Split(marquee::server::split::Plan),
+    /// Write one encrypted file with all data of one server, while sales go on
+    Backup(crate::commands::backups::Backup),
+    /// Bring back a server from its backup, and list what was paid after it
+    Restore(crate::commands::backups::Restore),
+    /// Check a server's database, disk, clock, certificate, mail, payment keys and backups
+    Doctor(crate::commands::doctor::Doctor),
     /// Run a whole platform of several regions on this machine
     Up(Up),
     /// Kill, start and list the services of a running platform; move shows, drain regions

@@ -1,7 +1,9 @@
 //! Runs the commands of the command line.
 
 mod archives;
+pub mod backups;
 mod bench;
+pub mod doctor;
 mod imports;
 mod operators;
 mod outage;
@@ -28,6 +30,14 @@ use crate::cli::{
 
 pub async fn run(command: Command) -> anyhow::Result<()> {
     match command {
+        Command::Init(answers) => marquee::server::init::run(*answers).map(|report| println!("{report}")),
+        Command::Serve { config, only_postgres } => {
+            marquee::server::serve::run(config.as_deref(), only_postgres).await
+        }
+        Command::Split(plan) => marquee::server::split::run(&plan).map(|report| println!("{report}")),
+        Command::Backup(options) => backups::backup(options).await,
+        Command::Restore(options) => backups::restore(options).await,
+        Command::Doctor(options) => doctor::run(options).await,
         Command::Up(up) => run_platform(up).await,
         Command::Ctl(ctl) => run_ctl(ctl).await,
         Command::Migrate { kind } => migrate(kind).await,

@@ -11,6 +11,7 @@ pub mod launcher;
 pub mod provider;
 pub mod regions;
 pub mod seed;
+pub mod server;
 pub mod services;
 pub mod upgrade;
 

@@ -15,11 +15,16 @@ const CONNECTIONS: usize = 8;
 /// The databases of the platform that runs on the folder `data`, or those in `file`, which has a line `region=URL` for
 /// each.
 pub fn stores(data: &Path, file: Option<&Path>) -> anyhow::Result<Vec<Store>> {
+    let served = crate::server::Folder::new(data).service_file("regional");
     let urls = match file {
         Some(file) => {
             let text =
                 std::fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?;
             parse(&text).with_context(|| file.display().to_string())?
+        }
+        None if served.exists() => {
+            let config: regional::Config = common::config::load(Some(&served))?;
+            BTreeMap::from([(config.region.to_string(), config.postgres_url.reveal_setting())])
         }
         None => {
             let mut urls = Run::read(data)?.postgres;

@@ -21,6 +21,9 @@ pub async fn serve<C: Config, F: Future<Output = anyhow::Result<()>>>(
     if !unknown.is_empty() {
         tracing::warn!(settings = unknown.join(", "), "ignoring unknown settings");
     }
+    for variable in file.map(config::overriding_variables).unwrap_or_default() {
+        tracing::warn!(variable, "the environment replaces a setting of the file");
+    }
     let stop = CancellationToken::new();
     let signal = stop.clone();
     tokio::spawn(async move {

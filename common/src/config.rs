@@ -43,17 +43,70 @@ pub fn load<C: Config>(file: Option<&Path>) -> Result<C, ConfigErrors> {
     read(file).map(|loaded| loaded.config)
 }
 
+/// Variables of the command line and the clock, which a shell may still export when it starts a service.
+const OTHER_VARIABLES: [&str; 11] = [
+    "clock_lag_file",
+    "clock_offset_secs",
+    "data",
+    "otp",
+    "password",
+    "postgres_bin",
+    "postgres_url",
+    "stripe_key",
+    "stripe_webhook_secret",
+    "token",
+    "username",
+];
+
+fn environment(defaults: &Figment) -> Env {
+    let ignored: Vec<&str> = OTHER_VARIABLES.into_iter().filter(|name| !defaults.contains(name)).collect();
+    Env::prefixed("MARQUEE_").ignore(&ignored).split("__")
+}
+
+fn variable_of(setting: &str) -> String {
+    format!("MARQUEE_{}", setting.replace('.', "__").to_uppercase())
+}
+
+/// The variables of the environment that replace a setting of the file.
+pub fn overriding_variables(file: &Path) -> Vec<String> {
+    let file = Figment::from(Toml::file_exact(file));
+    let environment = environment(&file);
+    let names = environment.iter().filter(|(name, _)| file.contains(name.as_str()));
+    names.map(|(name, _)| variable_of(name.as_str())).collect()
+}
+
 pub fn read<C: Config>(file: Option<&Path>) -> Result<Loaded<C>, ConfigErrors> {
     let mut figment = Figment::from(Serialized::defaults(C::default()));
+    let environment = environment(&figment);
     if let Some(path) = file {
         if !path.is_file() {
             return Err(ConfigErrors(vec![format!("{}: no such file", path.display())]));
         }
         figment = figment.merge(Toml::file_exact(path));
     }
+    extract(&figment.merge(&environment)).map_err(|ConfigErrors(mut problems)| {
+        for (name, _) in environment.iter() {
+            for problem in problems.iter_mut().filter(|problem| problem.starts_with(&format!("`{name}`"))) {
+                problem.push_str(&format!(" (from {} in the environment)", variable_of(name.as_str())));
+            }
+        }
+        ConfigErrors(problems)
+    })
+}
+
+/// Reads a table of settings. It ignores the environment, and rejects all unknown settings.
+pub fn from_table<C: Config>(table: &impl Serialize) -> Result<C, ConfigErrors> {
+    let defaults = Figment::from(Serialized::defaults(C::default()));
+    let figment = defaults.merge(Serialized::defaults(table));
+    let Loaded { config, unknown } = extract(&figment)?;
+    if unknown.is_empty() {
+        return Ok(config);
+    }
+    Err(ConfigErrors(unknown.iter().map(|name| not_known(name)).collect()))
+}
+
+fn extract<C: Config>(figment: &Figment) -> Result<Loaded<C>, ConfigErrors> {
     let loaded: Loaded<C> = figment
-        // The clock reads its variable itself.
-        .merge(Env::prefixed("MARQUEE_").ignore(&["clock_offset_secs", "clock_lag_file"]).split("__"))
         .extract()
         // Figment's own message may quote the value, which may be a secret.
         .map_err(|errors| ConfigErrors(errors.into_iter().map(|e| describe(&e)).collect()))?;
@@ -75,7 +128,9 @@ fn describe(error: &figment::Error) -> String {
     let field = error.path.join(".");
     match &error.kind {
         Kind::MissingField(name) => format!("`{name}` is missing"),
+        Kind::UnknownField(name, _) if field.ends_with(name.as_str()) => not_known(&field),
         Kind::UnknownField(name, _) => not_known(name),
+        Kind::UnknownVariant(_, valid) => format!("`{field}` must be one of: {}", valid.join(", ")),
         Kind::InvalidType(_, wanted) => format!("`{field}` has the wrong type: expected {wanted}"),
         Kind::InvalidValue(_, wanted) => format!("`{field}` has an invalid value: expected {wanted}"),
         Kind::Message(message) => format!("`{field}`: {message}"),

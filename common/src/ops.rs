@@ -91,12 +91,31 @@ pub async fn serve(
         draining.down("stopping");
     });
 
+    if crate::solo::is_on() {
+        solo_services().push((service, health));
+        return std::future::pending().await;
+    }
+    serve_on(crate::http::bind(listen).await?, health).await
+}
+
+/// The services of a [solo](crate::solo) process, which have no operations ports of their own.
+fn solo_services() -> std::sync::MutexGuard<'static, Vec<(&'static str, Health)>> {
+    static SERVICES: Mutex<Vec<(&'static str, Health)>> = Mutex::new(Vec::new());
+    SERVICES.lock().expect("no code panics while holding it")
+}
+
+/// [`Health::missing`] of a service in a solo process; `None` before it has started.
+pub fn missing_in(service: &str) -> Option<Vec<String>> {
+    solo_services().iter().find(|(name, _)| *name == service).map(|(_, health)| health.missing())
+}
+
+/// In a solo process, `/readyz` covers all services besides `health`.
+pub async fn serve_on(listener: tokio::net::TcpListener, health: Health) -> anyhow::Result<()> {
     let app = Router::new()
         .route("/livez", get(async || "alive\n"))
         .route("/readyz", get(readyz))
         .route("/metrics", get(metrics))
         .with_state(health);
-    let listener = crate::http::bind(listen).await?;
     axum::serve(listener, app).await?;
     Ok(())
 }
@@ -105,6 +124,7 @@ pub async fn serve(
 /// reads and the operator's commands.
 async fn readyz(State(health): State<Health>, RawQuery(query): RawQuery) -> Response {
     let mut missing = health.missing();
+    missing.extend(solo_services().iter().flat_map(|(_, health)| health.missing()));
     if let Some(excluded) = query.as_deref().and_then(|query| query.strip_prefix("exclude=")) {
         missing.retain(|line| line.split(':').next() != Some(excluded));
     }

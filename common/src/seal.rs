@@ -53,10 +53,17 @@ impl SealingKey {
     /// The present values of a master key, except those that are too short. Empty for other keys.
     pub fn master_values(&self) -> Vec<Self> {
         let texts = self.master.as_deref().map(Secret::reveal_all).unwrap_or_default();
-        let parse = |text: String| {
-            Self::from_text(&text).inspect_err(|why| tracing::error!(%why, "ignoring a master key")).ok()
+        let parse = |text: &String| {
+            Self::from_text(text).inspect_err(|why| tracing::error!(%why, "ignoring a master key")).ok()
         };
-        texts.into_iter().filter_map(parse).collect()
+        // Releases before 0.3 took the byte order mark of a file for a part of the key, and sealed with that.
+        let marked =
+            |text: &String| Self::from_text(&format!("{}{text}", crate::secret::BYTE_ORDER_MARK)).ok();
+        texts
+            .iter()
+            .filter_map(parse)
+            .chain(texts.iter().filter(|text| Self::from_text(text).is_ok()).filter_map(marked))
+            .collect()
     }
 
     /// Creates a random key.
@@ -115,6 +122,18 @@ impl SealingKey {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_key_file_with_a_byte_order_mark_opens_what_was_sealed_with_or_without_it() {
+        let (file, plain) = (tempfile::NamedTempFile::new().unwrap(), "sixteen characters or more");
+        let marked = format!("\u{feff}{plain}");
+        std::fs::write(&file, &marked).unwrap();
+        let setting = Secret::from_setting(&format!("file:{}", file.path().display())).unwrap();
+        for text in [plain, &marked] {
+            let sealed = SealingKey::from_text(text).unwrap().seal("test", b"secret");
+            assert_eq!(SealingKey::master(&setting).unwrap().open("test", &sealed).unwrap(), b"secret");
+        }
+    }
 
     #[test]
     fn opens_only_unaltered_with_the_same_key_and_context() {

@@ -8,6 +8,8 @@ use std::sync::{Arc, Mutex};
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
+pub(crate) const BYTE_ORDER_MARK: char = '\u{feff}';
+
 /// A value that is never printed in logs or errors.
 #[derive(Clone, Default)]
 pub struct Secret {
@@ -65,8 +67,13 @@ impl Secret {
 fn read(path: &str) -> anyhow::Result<Vec<String>> {
     let text =
         std::fs::read_to_string(path).map_err(|error| anyhow::anyhow!("cannot read {path}: {error}"))?;
-    let values: Vec<String> =
-        text.lines().map(str::trim).filter(|line| !line.is_empty()).map(str::to_owned).collect();
+    let values: Vec<String> = text
+        .trim_start_matches(BYTE_ORDER_MARK)
+        .lines()
+        .map(str::trim)
+        .filter(|line| !line.is_empty())
+        .map(str::to_owned)
+        .collect();
     anyhow::ensure!(!values.is_empty(), "{path} is empty");
     Ok(values)
 }
@@ -110,7 +117,7 @@ mod tests {
         let secret: Secret = serde_json::from_value(setting.clone()).unwrap();
         assert_eq!(secret.reveal(), "old");
         assert_eq!(serde_json::to_value(&secret).unwrap(), setting);
-        std::fs::write(file.path(), "new\r\n\nold").unwrap();
+        std::fs::write(file.path(), "\u{feff}new\r\n\nold").unwrap();
         assert_eq!(secret.reveal_all(), ["new", "old"]);
         drop(file);
         assert_eq!(secret.reveal_current(), "new");

@@ -58,6 +58,7 @@ pub struct Task {
     period: Duration,
     is_delayed: bool,
     is_quiet: bool,
+    is_steady: bool,
     wake: Wake,
     backoff: Option<Backoff>,
 }
@@ -65,7 +66,15 @@ pub struct Task {
 impl Task {
     /// A task that runs at once, and then `period` after the end of each pass. `name` labels its metrics and log lines.
     pub fn every(name: &'static str, period: Duration) -> Self {
-        Self { name, period, is_delayed: false, is_quiet: false, wake: Wake::default(), backoff: None }
+        Self {
+            name,
+            period,
+            is_delayed: false,
+            is_quiet: false,
+            is_steady: false,
+            wake: Wake::default(),
+            backoff: None,
+        }
     }
 
     /// The first pass waits for the period too.
@@ -80,6 +89,11 @@ impl Task {
     /// After a failure these pauses replace the period, and a wake-up does not shorten them.
     pub fn backoff(self, backoff: Backoff) -> Self {
         Self { backoff: Some(backoff), ..self }
+    }
+
+    /// The task keeps its period in an idle [solo](crate::solo) process too.
+    pub fn steady(self) -> Self {
+        Self { is_steady: true, ..self }
     }
 
     /// Failures are expected, and are logged at the level `debug`.
@@ -138,7 +152,8 @@ impl Driver {
             biased;
             () = stop.cancelled() => false,
             () = self.task.wake.notified(), if backoff.is_none() => true,
-            () = tokio::time::sleep(pause) => true,
+            () = tokio::time::sleep(pause), if self.failures_in_a_row > 0 || self.task.is_steady => true,
+            () = crate::solo::pause(pause) => true,
         }
     }
 

@@ -27,6 +27,7 @@ pub struct Config {
     pub global_grpc_urls: Vec<String>,
     /// All voters of the ownership registry. One reachable voter is enough.
     pub registry_urls: Vec<String>,
+    /// Or `none`: this process counts rate limits for itself.
     pub redis_url: Secret,
     /// The authorities (PEM) for a `rediss://` URL. Empty: those that browsers trust.
     pub redis_ca_file: PathBuf,
@@ -104,6 +105,9 @@ pub struct ServerConfig {
 pub struct TlsConfig {
     pub cert_file: String,
     pub key_file: String,
+    /// Replaces the files in `marquee serve`, which obtains certificates by ACME.
+    #[serde(skip)]
+    pub automatic: Option<std::sync::Arc<dyn rustls::server::ResolvesServerCert>>,
 }
 
 impl TlsConfig {
@@ -288,8 +292,8 @@ impl common::config::Config for Config {
         for (i, url) in self.registry_urls.iter().enumerate() {
             check::url(&mut problems, &format!("registry_urls[{i}]"), url);
         }
-        if redis::Client::open(self.redis_url.reveal()).is_err() {
-            problems.push("`redis_url` must be a URL such as redis://host:port".into());
+        if self.has_redis() && redis::Client::open(self.redis_url.reveal()).is_err() {
+            problems.push("`redis_url` must be a URL such as redis://host:port, or `none`".into());
         }
         check::required(&mut problems, "issuer", &self.issuer);
         self.check_regions(&mut problems);
@@ -339,6 +343,10 @@ impl common::config::Config for Config {
 }
 
 impl Config {
+    pub fn has_redis(&self) -> bool {
+        self.redis_url.reveal() != "none"
+    }
+
     fn check_regions(&self, problems: &mut Vec<String>) {
         for (i, region) in self.regions.iter().enumerate() {
             check::url(problems, &format!("regions[{i}].gateway_url"), &region.gateway_url);

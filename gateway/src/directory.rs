@@ -380,7 +380,11 @@ async fn probe_region(region: &Region, client: &Client) {
         if let Some(round_trip) = region.round_trip() {
             metrics.round_trip.with_label_values(&[region.name.as_str()]).set(round_trip.as_secs_f64());
         }
-        tokio::time::sleep(PROBE_INTERVAL).await;
+        if up {
+            common::solo::pause(PROBE_INTERVAL).await;
+        } else {
+            tokio::time::sleep(PROBE_INTERVAL).await;
+        }
     }
     // A series that was never set cannot be removed.
     let _ = client.metrics().region_up.remove_label_values(&[region.name.as_str()]);

@@ -92,7 +92,10 @@ impl Process {
             if self.state.swap(state as u8, Ordering::Relaxed) != state as u8 {
                 tracing::info!(address = %self.upstream.authority, ?state, "the state of `global` changed");
             }
-            tokio::time::sleep(PROBE_INTERVAL).await;
+            match state {
+                State::Serving => common::solo::pause(PROBE_INTERVAL).await,
+                _ => tokio::time::sleep(PROBE_INTERVAL).await,
+            }
         }
     }
 }

@@ -8,12 +8,15 @@
 use std::sync::atomic::{AtomicU32, AtomicU64, Ordering};
 use std::time::Duration;
 
+use common::solo::Activity;
 use tokio::time::{Instant, sleep};
 
 use crate::metrics::Metrics;
 use crate::routes::Lane;
 
 const MEASURE_EVERY: Duration = Duration::from_millis(10);
+/// Without requests there is nothing to reject, and the timers would be most of what an idle gateway costs.
+const IDLE_AFTER: Duration = Duration::from_secs(5);
 const INTERVAL: Duration = Duration::from_millis(250);
 /// Intervals of overload until a lane is rejected completely.
 const INTERVALS_TO_REJECT: f64 = 4.0;
@@ -32,16 +35,18 @@ pub struct LoadShedder {
     min_lag_us: Box<[AtomicU64]>,
     /// How many lanes are rejected, in thousandths.
     level: AtomicU32,
+    requests: Activity,
 }
 
 impl LoadShedder {
     pub fn new(target: Duration, workers: usize) -> Self {
         let min_lag_us = (0..workers).map(|_| AtomicU64::new(u64::MAX)).collect();
-        Self { target, min_lag_us, level: AtomicU32::new(0) }
+        Self { target, min_lag_us, level: AtomicU32::new(0), requests: Activity::new(IDLE_AFTER) }
     }
 
     /// Whether to reject a request of the lane. Partly rejected lanes decide at random.
     pub fn rejects(&self, lane: Lane) -> bool {
+        self.requests.note();
         let level = self.level.load(Ordering::Relaxed);
         level > 0 && rand::random::<f64>() < rejected_share(f64::from(level) / 1000.0, lane)
     }
@@ -50,6 +55,10 @@ impl LoadShedder {
     pub async fn measure(&self, number: usize) {
         let Some(min_lag_us) = self.min_lag_us.get(number.wrapping_sub(1)) else { return };
         loop {
+            if !self.requests.is_recent() {
+                min_lag_us.store(0, Ordering::Relaxed);
+                self.requests.until_recent().await;
+            }
             let due = Instant::now() + MEASURE_EVERY;
             sleep(MEASURE_EVERY).await;
             let lag = Instant::now().saturating_duration_since(due);
@@ -60,8 +69,11 @@ impl LoadShedder {
     /// Adjusts the rejected share after each interval, for as long as the process runs.
     pub async fn adjust(&self, metrics: &Metrics) {
         loop {
+            if self.level.load(Ordering::Relaxed) == 0 {
+                self.requests.until_recent().await;
+            }
             sleep(INTERVAL).await;
-            let lag = self.take_lag();
+            let lag = if self.requests.is_recent() { self.take_lag() } else { Duration::ZERO };
             let level = next_level(f64::from(self.level.load(Ordering::Relaxed)) / 1000.0, lag, self.target);
             metrics.lag.set(lag.as_secs_f64());
             metrics.lanes_refused.set(level);

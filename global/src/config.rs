@@ -49,6 +49,8 @@ pub struct Config {
     pub contacts_kept_months: u16,
     pub argon2: Argon2Config,
     pub bootstrap_admin: BootstrapAdmin,
+    /// Lets whoever knows it create an admin while there is none.
+    pub setup_token: Secret,
     pub mail: MailConfig,
     pub sms: SmsConfig,
 }
@@ -89,6 +91,7 @@ impl Default for Config {
             contacts_kept_months: 3,
             argon2: Argon2Config::default(),
             bootstrap_admin: BootstrapAdmin::default(),
+            setup_token: Secret::default(),
             mail: MailConfig::default(),
             sms: SmsConfig::default(),
         }
@@ -140,6 +143,9 @@ impl config::Config for Config {
         }
         problems.extend(self.mail.problems());
         problems.extend(self.sms.problems());
+        if !matches!(self.setup_token.reveal().len(), 0 | 16..=256) {
+            problems.push("`setup_token` must have 16 to 256 characters".into());
+        }
         if self.bootstrap_admin.is_wanted() {
             let admin = &self.bootstrap_admin;
             problems.extend(

@@ -4,17 +4,13 @@
 use std::time::Duration;
 
 use common::ops::Dependency;
-use common::{UserId, text};
 use deadpool_postgres::Pool;
 use migrations::Schema;
 use tokio_util::sync::CancellationToken;
 
-use crate::accounts::login_keys;
-use crate::accounts::store::{self, NewAccount};
+use crate::accounts::{first_admin, login_keys, store};
 use crate::app::App;
-use crate::config::BootstrapAdmin;
-use crate::fault::Result;
-use crate::{audit, db, feed, person_keys, policy};
+use crate::{person_keys, policy};
 
 const RETRY: Duration = Duration::from_millis(500);
 
@@ -54,41 +50,5 @@ pub async fn seed(app: &App) -> anyhow::Result<()> {
     app.keys.reload(&app.pool).await?;
     store::fill_search_keys(&app.db().await?).await?;
     login_keys::fill(&app.db().await?).await?;
-    Ok(bootstrap_admin(app, &app.config.bootstrap_admin).await?)
-}
-
-async fn bootstrap_admin(app: &App, admin: &BootstrapAdmin) -> Result<()> {
-    if !admin.is_wanted() {
-        return Ok(());
-    }
-    let sql = "SELECT 1 FROM user_roles r JOIN users u ON u.id = r.user_id
-               WHERE r.role = 'admin' AND r.region = '' AND u.deleted_at IS NULL LIMIT 1";
-    if db::row(&app.db().await?, sql, &[]).await?.is_some() {
-        return Ok(());
-    }
-    let hash = app.passwords.hash(admin.password.reveal().to_owned()).await?;
-    let mut client = app.db().await?;
-    let tx = client.transaction().await?;
-    // Checked again under the lock, since another process may be starting too.
-    feed::store::lock(&tx).await?;
-    if db::row(&tx, sql, &[]).await?.is_some() {
-        return Ok(());
-    }
-    let id = UserId::new();
-    let (email, username) = (common::email::canonical(&admin.email), text::trim(&admin.username));
-    let (email, name) = (email.as_str(), "Administrator");
-    let new = NewAccount { id, email, username, name, language: None, password_hash: &hash };
-    store::insert(&tx, &new, "admin").await?;
-    let entry = audit::Entry {
-        actor: None,
-        action: "user.bootstrap",
-        target: id.to_string(),
-        before: None,
-        after: None,
-        address: "",
-    };
-    audit::write(&tx, entry).await?;
-    tx.commit().await?;
-    tracing::info!(username, "created the first admin");
-    Ok(())
+    Ok(first_admin::bootstrap(app).await?)
 }

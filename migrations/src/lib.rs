@@ -112,8 +112,20 @@ impl Schema {
         let known = self.newest();
         let select = "SELECT version, name FROM public.refinery_schema_history ORDER BY version";
         let (mut found, mut oldest) = (0, 0);
+        let (other, owner) = match self {
+            Self::Global => (Self::Regional.runner(), "regional"),
+            Self::Regional => (Self::Global.runner(), "global"),
+        };
         for row in client.query(select, &[]).await? {
             found = row.get(0);
+            anyhow::ensure!(
+                found != 1
+                    || !other
+                        .get_migrations()
+                        .iter()
+                        .any(|m| m.version() == 1 && m.name() == row.get::<_, &str>(1)),
+                Unsuitable::OtherService(owner)
+            );
             oldest = oldest.max(oldest_program(row.get(1)));
         }
         anyhow::ensure!(
@@ -176,7 +188,27 @@ pub fn pool_with(url: &str, max_size: usize, on_connect: Option<Hook>) -> anyhow
     if let Some(hook) = on_connect {
         builder = builder.post_create(hook);
     }
-    Ok(builder.build()?)
+    if !common::solo::is_on() {
+        return Ok(builder.build()?);
+    }
+    // The latest connection first, so that the others become idle.
+    let pool = builder.queue_mode(deadpool_postgres::QueueMode::Lifo).build()?;
+    close_idle_connections(&pool);
+    Ok(pool)
+}
+
+/// Each connection is a process of several megabytes, which a small server needs only while it is busy.
+fn close_idle_connections(pool: &Pool) {
+    const IDLE: Duration = Duration::from_secs(30);
+    let Ok(runtime) = tokio::runtime::Handle::try_current() else { return };
+    let pool = pool.weak();
+    runtime.spawn(async move {
+        loop {
+            tokio::time::sleep(IDLE / 3).await;
+            let Some(pool) = pool.upgrade() else { return };
+            drop(pool.retain(|_, metrics| metrics.last_used() < IDLE));
+        }
+    });
 }
 
 /// Seals the values of a column again, with the first value of the master key, and returns their number. `context` is

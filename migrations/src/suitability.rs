@@ -11,6 +11,11 @@ use crate::{Schema, describe};
 #[derive(Debug, thiserror::Error)]
 pub enum Unsuitable {
     #[error(
+        "this database belongs to `{0}`, but `global` and each region need one of their own; check `postgres_url`, \
+         and MARQUEE_POSTGRES_URL in the environment, which replaces it"
+    )]
+    OtherService(&'static str),
+    #[error(
         "the Postgres URL leads to a pooler in transaction or statement mode, which loses the settings, locks and \
          prepared statements of a session; connect directly, or use `pool_mode = session`"
     )]

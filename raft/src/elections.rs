@@ -63,7 +63,7 @@ impl Candidacy {
 
 /// Applies the rules above, and publishes the leader to the calls that wait for it. Runs until dropped.
 pub async fn run(node: Arc<Node>, election_timeout: Duration) -> Infallible {
-    let mut tick = interval(TICK);
+    let mut tick = interval(common::solo::relaxed(TICK));
     tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
     // The time since a quorum responded to this leader, at the last tick.
     let (mut candidacy, mut unacknowledged) = (Candidacy::default(), None);

@@ -92,6 +92,7 @@ pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> 
         incoming,
         server_stop.clone(),
     )));
+    let has_others = !common::solo::is_on();
     let ended = tokio::select! {
         // Polled in order, with the stop first: it ends the server too, which must not be reported as a
         // failure.
@@ -102,8 +103,8 @@ pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> 
         error = monitor(&node, &metrics, &leader, &vote) => Err(error),
         never = supervisor::run(Arc::clone(&node), moves, metrics.clone()) => match never {},
         never = elections::run(Arc::clone(&node), election_timeout) => match never {},
-        never = elections::replace_exited_leaders(Arc::clone(&node), longest_lease) => match never {},
-        never = probes::run(Arc::clone(&node)) => match never {},
+        never = elections::replace_exited_leaders(Arc::clone(&node), longest_lease), if has_others => match never {},
+        never = probes::run(Arc::clone(&node)), if has_others => match never {},
     };
     drop((bootstrapping, connections, replacing));
     server_stop.cancel();
@@ -141,8 +142,8 @@ async fn serve(
         stop: server_stop.clone(),
     };
     Server::builder()
-        .http2_keepalive_interval(Some(Duration::from_secs(2)))
-        .http2_keepalive_timeout(Some(Duration::from_secs(3)))
+        .http2_keepalive_interval(Some(common::solo::relaxed(Duration::from_secs(2))))
+        .http2_keepalive_timeout(Some(common::solo::relaxed(Duration::from_secs(3))))
         .add_service(peers)
         .add_service(OwnershipServer::new(service.clone()))
         .add_service(RegistryServer::new(service))
@@ -153,7 +154,7 @@ async fn serve(
 
 /// Updates readiness and metrics. Returns when raft has stopped by itself.
 async fn monitor(node: &Node, metrics: &Metrics, leader: &Dependency, vote: &Dependency) -> anyhow::Error {
-    let mut tick = interval(MONITOR_INTERVAL);
+    let mut tick = interval(common::solo::relaxed(MONITOR_INTERVAL));
     tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
     let mut last_leader = None;
     loop {

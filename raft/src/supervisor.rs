@@ -119,7 +119,7 @@ impl TokenBucket {
 
 /// Runs until dropped.
 pub async fn run(node: Arc<Node>, moves: MovesConfig, metrics: Metrics) -> std::convert::Infallible {
-    let mut tick = interval(TICK);
+    let mut tick = interval(common::solo::relaxed(TICK));
     tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
     let (mut leading_term, mut previous_leader, mut ticked_at) = (None, None, BootTime::now());
     let mut rebalancer = Rebalancer::new(moves);

@@ -47,11 +47,13 @@ async fn connect(
     databases: &Databases,
     access: &RegistryAccess,
 ) -> anyhow::Result<(regional::Config, RegistryClient)> {
+    let served = marquee::server::Folder::new(&databases.data).service_file("regional");
     let file = match &access.config {
         Some(file) => file.clone(),
         None if databases.databases.is_some() => {
             anyhow::bail!("pass the file of a regional process as --config")
         }
+        None if served.exists() => served,
         None => {
             let region =
                 Run::read(&databases.data)?.gateways.into_keys().next().context("run.json has no region")?;

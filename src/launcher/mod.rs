@@ -8,11 +8,11 @@
 //! Invariant: however the launcher ends, every process that it started ends too, and no other process is affected.
 
 mod boot;
-mod certificates;
+pub(crate) mod certificates;
 mod changes;
 mod configs;
 mod control;
-mod files;
+pub(crate) mod files;
 mod folder;
 pub mod guard;
 mod options;
@@ -26,12 +26,12 @@ mod progress;
 mod redis;
 mod report;
 mod run;
-mod secrets;
+pub(crate) mod secrets;
 mod site;
 mod spawn;
-mod tools;
+pub(crate) mod tools;
 mod upgrade;
-mod users;
+pub(crate) mod users;
 
 pub use certificates::{make_certificates, setting as certificates_in};
 pub use configs::no_limits;

@@ -89,9 +89,8 @@ impl Server<'_> {
         let unfinished = self.folder.join("data.new");
         let password_file = self.folder.join("password");
         files::write_private(&password_file, self.password.as_bytes(), self.user)?;
-        // C.UTF-8 folds case beyond ASCII and sorts by code point; not every system has it.
         let mut done = false;
-        for locale in ["C.UTF-8", "en_US.UTF-8", "C"] {
+        for locale in tools::LOCALES {
             if unfinished.exists() {
                 std::fs::remove_dir_all(&unfinished)?;
             }

@@ -7,6 +7,9 @@ use anyhow::Context;
 /// Supported major versions, newest first.
 const POSTGRES_MAJORS: [u32; 5] = [18, 17, 16, 15, 14];
 
+/// For `initdb`. C.UTF-8 folds case beyond ASCII and sorts by code point; not every system has it.
+pub const LOCALES: [&str; 3] = ["C.UTF-8", "en_US.UTF-8", "C"];
+
 /// The folder with `initdb` and `postgres`. Existing data need the major version that created them.
 pub fn postgres(required_major: Option<u32>) -> anyhow::Result<PathBuf> {
     let majors: Vec<u32> =

@@ -55,7 +55,7 @@ impl Users {
     }
 }
 
-fn lookup(passwd: &str, name: &str) -> Option<User> {
+pub fn lookup(passwd: &str, name: &str) -> Option<User> {
     passwd.lines().find_map(|line| {
         let fields: Vec<&str> = line.split(':').collect();
         let (&found, uid, gid) =

@@ -10,7 +10,7 @@ use crate::repository::PAGES;
 use crate::{assert_none, differences};
 
 const PAGE: &str = "docs/reference/settings.md";
-const EXAMPLE: &str = "docs/operating/one-server.md";
+const EXAMPLE: &str = "docs/operating/services.md";
 
 /// Each setting by its name on the page, with its value as the page writes it. An empty value is `None`.
 type Settings = BTreeMap<String, Option<String>>;

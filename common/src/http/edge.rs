@@ -68,26 +68,30 @@ pub(super) struct RouteMetrics {
 }
 
 impl Edge {
-    /// Registers the HTTP metrics; must be called once per process.
+    /// Registers the HTTP metrics; must be called once per service.
     pub fn new(service: &'static str, region: Option<&crate::RegionName>) -> anyhow::Result<Self> {
+        let opts = |name: &str, help: &str| {
+            let opts = prometheus::Opts::new(name, help);
+            if crate::solo::is_on() { opts.const_label("service", service) } else { opts }
+        };
         let requests = prometheus::register_int_counter_vec!(
-            "marquee_http_requests_total",
-            "Completed requests, by method, route and status.",
+            opts("marquee_http_requests_total", "Completed requests, by method, route and status."),
             &["method", "route", "code"]
         )?;
         let refusals = prometheus::register_int_counter_vec!(
-            "marquee_refusals_total",
-            "Error responses that this service created, by their code.",
+            opts("marquee_refusals_total", "Error responses that this service created, by their code."),
             &["code"]
         )?;
-        let duration = prometheus::register_histogram_vec!(
+        let duration = prometheus::HistogramOpts::from(opts(
             "marquee_http_request_duration_seconds",
             "Time from the request's head to the response's head.",
-            &["method", "route"],
-            vec![0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0]
-        )?;
-        let in_flight =
-            prometheus::register_int_gauge!("marquee_http_requests_in_flight", "Requests in progress.")?;
+        ))
+        .buckets(vec![0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0]);
+        let duration = prometheus::register_histogram_vec!(duration, &["method", "route"])?;
+        let in_flight = prometheus::register_int_gauge!(opts(
+            "marquee_http_requests_in_flight",
+            "Requests in progress."
+        ))?;
         let region = region.map(|r| HeaderValue::from_str(r.as_str())).transpose()?;
         Ok(Self(Arc::new(Inner { service, region, requests, refusals, duration, in_flight })))
     }

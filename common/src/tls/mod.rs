@@ -99,8 +99,8 @@ impl Tls {
 
 fn with_keepalive(endpoint: Endpoint) -> Endpoint {
     endpoint
-        .http2_keep_alive_interval(Duration::from_secs(2))
-        .keep_alive_timeout(Duration::from_secs(3))
+        .http2_keep_alive_interval(crate::solo::relaxed(Duration::from_secs(2)))
+        .keep_alive_timeout(crate::solo::relaxed(Duration::from_secs(3)))
         .keep_alive_while_idle(true)
 }
 

@@ -28,26 +28,30 @@ const RATELIMIT: HeaderName = HeaderName::from_static("ratelimit");
 
 pub struct RateLimiter {
     limits: Limits,
-    shared: SharedCounters,
+    shared: Option<SharedCounters>,
     local: LocalCounters,
     metrics: Metrics,
 }
 
 impl RateLimiter {
     pub fn new(config: &Config, workers: usize, metrics: Metrics) -> anyhow::Result<Self> {
-        let shared = SharedCounters::new(config, workers, metrics.clone())?;
+        let shared =
+            config.has_redis().then(|| SharedCounters::new(config, workers, metrics.clone())).transpose()?;
         Ok(Self { limits: config.limits.clone(), shared, local: LocalCounters::default(), metrics })
     }
 
     /// Counts a request that costs this many tokens, and decides whether it is allowed.
     pub async fn check(&self, class: Class, cost: u32, caller: &Caller) -> Decision {
         let buckets = buckets(&self.limits, class, caller);
-        let decision = match self.shared.check(buckets, cost).await {
-            Ok(decision) => Some(decision),
-            Err(buckets) => {
-                self.metrics.limit_fallback.inc();
-                self.local.check_all(&buckets, cost)
-            }
+        let decision = match &self.shared {
+            None => self.local.check_all(&buckets, cost),
+            Some(shared) => match shared.check(buckets, cost).await {
+                Ok(decision) => Some(decision),
+                Err(buckets) => {
+                    self.metrics.limit_fallback.inc();
+                    self.local.check_all(&buckets, cost)
+                }
+            },
         };
         // `None` means that the request had no buckets, and then nothing limits it.
         let decision = decision.unwrap_or(Decision {

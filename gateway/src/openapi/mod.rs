@@ -90,8 +90,9 @@ pub async fn serve(State(app): State<App>, headers: HeaderMap) -> Result<Respons
 /// Refreshes the document periodically, until `stop`. While a service is unavailable, the last complete document stays
 /// published.
 pub async fn keep_fresh(app: &App, stop: &CancellationToken) {
-    let task =
-        Task::every("api_document", REFRESH_EVERY).backoff(Backoff::new(RETRY_AFTER, RETRY_AFTER)).quiet();
+    let task = Task::every("api_document", common::solo::relaxed(REFRESH_EVERY))
+        .backoff(Backoff::new(RETRY_AFTER, RETRY_AFTER))
+        .quiet();
     let mut state = (app.clone(), None);
     task.run_on(stop, &mut state, |(app, merged_from)| Box::pin(refresh(app, merged_from))).await;
 }

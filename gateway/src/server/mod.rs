@@ -44,6 +44,7 @@ use framing::DetectedError;
 use io::CheckedStream;
 use malformed::Malformed;
 use tls::Tls;
+pub use tls::{ACME_PROTOCOL, load as load_certificate};
 use unread::UnreadResponses;
 
 /// The first bytes of every HTTP/2 connection without TLS (RFC 9113 §3.4).
@@ -85,8 +86,8 @@ pub async fn serve(
     let mut hangup = signal(SignalKind::hangup()).context("cannot listen for SIGHUP")?;
     let (tls, until) = (server.tls.clone(), stop.clone());
     tokio::spawn(until.run_until_cancelled_owned(async move {
-        match tls {
-            Some(tls) => tls.keep_fresh(hangup).await,
+        match tls.and_then(|tls| tls.files) {
+            Some(files) => files.keep_fresh(hangup).await,
             // Without a handler the signal would end the process.
             None => while hangup.recv().await.is_some() {},
         }
@@ -188,6 +189,7 @@ impl Server {
             Ok(Ok(stream)) if stream.get_ref().1.alpn_protocol() == Some(b"h2") => {
                 Box::pin(self.serve_http2(stream, peer, watcher)).await;
             }
+            Ok(Ok(stream)) if stream.get_ref().1.alpn_protocol() == Some(ACME_PROTOCOL) => {}
             Ok(Ok(stream)) => Box::pin(self.serve_http1(stream, peer, watcher)).await,
             Ok(Err(error)) => tracing::debug!(%error, peer = %peer.ip(), "the TLS handshake failed"),
             Err(_) => tracing::debug!(peer = %peer.ip(), "the TLS handshake timed out"),
@@ -273,6 +275,9 @@ impl Server {
             }
             add_security_headers(response.headers_mut(), is_page);
             return Ok(response);
+        }
+        if !request.method().is_safe() {
+            common::solo::note_change();
         }
         let mut response = self.api.handle(request.map(Body::new), peer).await;
         add_security_headers(response.headers_mut(), is_page);

@@ -24,9 +24,18 @@ use crate::config::TlsConfig;
 /// Short compared with the minute or so that Kubernetes needs to update a mounted secret.
 const CHECK_FILES_EVERY: Duration = Duration::from_secs(2);
 
+/// An authority validates a host name by a handshake with this protocol, and sends no data (RFC 8737).
+pub const ACME_PROTOCOL: &[u8] = b"acme-tls/1";
+
 #[derive(Clone)]
 pub struct Tls {
     pub acceptor: TlsAcceptor,
+    /// `None`: the certificates are automatic.
+    pub files: Option<Files>,
+}
+
+#[derive(Clone)]
+pub struct Files {
     certificate: Arc<CurrentCertificate>,
     files: TlsConfig,
 }
@@ -43,21 +52,34 @@ impl ResolvesServerCert for CurrentCertificate {
 impl Tls {
     /// `None`: TLS is not configured, and the port serves plain connections.
     pub fn new(files: &TlsConfig) -> anyhow::Result<Option<Self>> {
+        if let Some(automatic) = &files.automatic {
+            return Ok(Some(Self { acceptor: acceptor(automatic.clone(), &[ACME_PROTOCOL])?, files: None }));
+        }
         if !files.is_on() {
             return Ok(None);
         }
         let certificate = Arc::new(CurrentCertificate(ArcSwap::from_pointee(load(files)?)));
-        let provider = Arc::new(ring::default_provider());
-        let mut config = rustls::ServerConfig::builder_with_provider(provider)
-            .with_safe_default_protocol_versions()?
-            .with_no_client_auth()
-            .with_cert_resolver(certificate.clone());
-        config.alpn_protocols = vec![b"h2".to_vec(), b"http/1.1".to_vec()];
         let current = certificate.clone();
         expiry::export("public", move || expiry::of_chain(&current.0.load().cert));
-        Ok(Some(Self { acceptor: Arc::new(config).into(), certificate, files: files.clone() }))
+        let acceptor = acceptor(certificate.clone(), &[])?;
+        Ok(Some(Self { acceptor, files: Some(Files { certificate, files: files.clone() }) }))
     }
+}
 
+fn acceptor(
+    certificates: Arc<dyn ResolvesServerCert>,
+    other_protocols: &[&[u8]],
+) -> anyhow::Result<TlsAcceptor> {
+    let mut config = rustls::ServerConfig::builder_with_provider(Arc::new(ring::default_provider()))
+        .with_safe_default_protocol_versions()?
+        .with_no_client_auth()
+        .with_cert_resolver(certificates);
+    config.alpn_protocols = vec![b"h2".to_vec(), b"http/1.1".to_vec()];
+    config.alpn_protocols.extend(other_protocols.iter().map(|protocol| protocol.to_vec()));
+    Ok(Arc::new(config).into())
+}
+
+impl Files {
     /// Reloads the certificate whenever its files change or `hangup` arrives, for as long as the process runs.
     pub async fn keep_fresh(&self, mut hangup: Signal) {
         let mut loaded = self.modified_at();
@@ -93,7 +115,7 @@ impl Tls {
     }
 }
 
-fn load(files: &TlsConfig) -> anyhow::Result<CertifiedKey> {
+pub fn load(files: &TlsConfig) -> anyhow::Result<CertifiedKey> {
     let (cert, key) = (PathBuf::from(&files.cert_file), PathBuf::from(&files.key_file));
     let chain: Result<Vec<CertificateDer<'static>>, _> = CertificateDer::pem_file_iter(&cert)
         .with_context(|| format!("cannot read {}", cert.display()))?

@@ -64,6 +64,12 @@ pub const CODES: &[ProblemCode] = &[
         "Enter the app's next code, or a recovery code. Check the clock of the phone.",
     ),
     ProblemCode::new(
+        "invalid-setup-token",
+        &[422],
+        "The token is not that of this installation, or its first admin exists already.",
+        "Open the whole link that `marquee init` printed, or sign in as the admin.",
+    ),
+    ProblemCode::new(
         "no-messages",
         &[409],
         "This platform is configured without text messages.",

@@ -98,7 +98,7 @@ impl Voters {
             }
             let is_steady = !reaches.is_empty() && reaches == reached_before;
             reached_before = reaches;
-            sleep(if is_steady { SURVEY_EVERY } else { SURVEY_AGAIN }).await;
+            sleep(if is_steady { common::solo::relaxed(SURVEY_EVERY) } else { SURVEY_AGAIN }).await;
         }
     }
 

@@ -43,7 +43,8 @@ impl Metrics {
             Box::new(refused.clone()),
             Box::new(age),
         ];
-        for collector in collectors {
+        // In a solo process, `global` exports the position.
+        for collector in collectors.into_iter().skip(common::solo::is_on().into()) {
             if let Err(error) = prometheus::register(collector) {
                 tracing::error!(%error, "cannot register a metric of the feed");
             }

@@ -27,9 +27,9 @@ use self::payouts::{BalanceTransaction, Payout, TEST_ACCOUNT};
 pub use self::priority::Priority;
 pub use self::test_client::HttpProvider;
 
-/// Stripe if an account is configured, otherwise the test provider.
+/// Without any settings this is Stripe without accounts, which takes no cards and makes no calls.
 pub fn configured(config: &crate::config::Payments) -> anyhow::Result<Box<dyn Provider>> {
-    if config.stripe.is_enabled() {
+    if !config.uses_test_provider() {
         return Ok(Box::new(stripe::Stripe::new(&config.stripe)?));
     }
     let timeout = std::time::Duration::from_millis(config.timeout_ms);

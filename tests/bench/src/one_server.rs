@@ -119,7 +119,7 @@ async fn install(stage: &Stage, folder: &Path) -> anyhow::Result<Installation> {
     succeed(init.args(rustix::process::geteuid().is_root().then_some("--user=nobody"))).await?;
     let installation = Installation::open(Some(&file))?;
     let more = json!({"gateway": {"limits": no_limits()}, "mail": {"folder": installation.folder.root().join("mail")}});
-    std::fs::write(&file, std::fs::read_to_string(&file)? + &toml::to_string(&more)?)?;
+    std::fs::write(&file, std::fs::read_to_string(&file)? + toml::to_string(&more)?.as_str())?;
     let regional: regional::Config = common::config::load(Some(&stage.regional_config))?;
     std::fs::write(installation.folder.master_key(), regional.master_key.reveal())?;
 

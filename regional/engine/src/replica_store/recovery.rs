@@ -187,7 +187,8 @@ pub async fn run(deps: Deps) {
     let mut driver =
         Driver { deps, starting, known, active, links, peer_replies, restoring, restored, alone };
     let mut is_behind = false;
-    let (mut repeat, mut sweep) = (tokio::time::interval(REPEAT), tokio::time::interval(SWEEP));
+    let (mut repeat, mut sweep) =
+        (tokio::time::interval(common::solo::relaxed(REPEAT)), tokio::time::interval(SWEEP));
     loop {
         tokio::select! {
             () = stop.cancelled() => return,

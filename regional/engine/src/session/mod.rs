@@ -133,7 +133,7 @@ impl Keeper {
             let admit = || crate::run::admit(&self.registry, &self.announced, &self.guard, &self.pool);
             session.send_replace(until_open(admit).await);
         }
-        let mut tick = interval(BEAT_EVERY);
+        let mut tick = interval(common::solo::relaxed(BEAT_EVERY));
         tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
         let timeout = AdaptiveTimeout::new(BEAT_DEADLINE, BEAT_DEADLINE_MAX);
         let (mut reported_writes, mut is_acknowledged) = (0, true);
@@ -201,7 +201,10 @@ struct Writer {
 impl Writer {
     async fn run(&self, stop: &CancellationToken) {
         let deadline = AdaptiveTimeout::new(WRITE_DEADLINE, WRITE_DEADLINE_MAX);
-        Task::every("store_beat", WRITE_EVERY).run(stop, || self.write_within(&deadline)).await;
+        Task::every("store_beat", common::solo::relaxed(WRITE_EVERY))
+            .steady()
+            .run(stop, || self.write_within(&deadline))
+            .await;
     }
 
     async fn write_within(&self, deadline: &AdaptiveTimeout) -> anyhow::Result<()> {

@@ -1,0 +1,1 @@
+export { firstAdmin } from './en/first-admin.ts';
