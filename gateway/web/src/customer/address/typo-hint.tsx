@@ -8,7 +8,7 @@ export function TypoHint({ email, onTake }: { email: string; onTake: (meant: str
     <div aria-live="polite">
       {meant && (
         <p class="notice">
-          <button type="button" class="link" onClick={() => onTake(meant)}>
+          <button type="button" class="link" style={{ textAlign: 'left' }} onClick={() => onTake(meant)}>
             {text.meant(meant)}
           </button>
         </p>

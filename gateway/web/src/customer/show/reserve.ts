@@ -2,6 +2,7 @@
 
 import { once } from '../../api/attempt.ts';
 import { call } from '../../api/client.ts';
+import type { Problem } from '../../api/problem.ts';
 import type { components } from '../../api/schema.d.ts';
 import { store } from '../../api/storage.ts';
 import type { Reservation, WantedSeat } from '../../api/types.ts';
@@ -39,7 +40,13 @@ export async function reserve(showId: string, selection: Selection, change?: Res
   };
   // All visitors see the same suggestion. With `best` the show assigns free seats itself, so concurrent buyers do not
   // conflict.
-  const reservation = await (change ? changeTo(change.id, seats) : hold(showId, best ? { best } : { seats }));
+  const reservation = await (change
+    ? changeTo(change.id, seats)
+    : hold(showId, best ? { best } : { seats }).catch((problem: Problem) => {
+        // The previous release seats a mixed party only by name.
+        if (best && problem.status === 422) return hold(showId, { seats });
+        throw problem;
+      }));
   store('sessionStorage', `suggested.${reservation.id}`, { seats: seats.map(({ seat }) => seat) } satisfies Suggested);
   keepSelection(showId);
   return reservation;
