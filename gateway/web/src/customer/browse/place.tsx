@@ -31,9 +31,12 @@ function Place({ name, addressOf }: Props) {
         {name}
       </button>
       {isOpen && (
-        <Dialog title={browse.chooseCinema} onClose={() => setOpen(false)}>
-          <CinemaList addressOf={addressOf} />
-        </Dialog>
+        // Outside a section, the dialog's header would be a second banner.
+        <section>
+          <Dialog title={browse.chooseCinema} onClose={() => setOpen(false)}>
+            <CinemaList addressOf={addressOf} />
+          </Dialog>
+        </section>
       )}
     </>
   );
