@@ -8,6 +8,10 @@ from installation import NOBODY, PROGRAM, InstallationTest, long_test
 from neighbours import local_stripe
 
 
+def sql(url, statements):
+    subprocess.run(["psql", url, "--command", statements], check=True, capture_output=True)
+
+
 def receipt(admin, reservation):
     first = admin.get(f"{reservation}/receipts")["items"][0]
     return first["series"], first["number"]
@@ -98,6 +102,11 @@ class Backup(InstallationTest):
             self.file.unlink()
             if is_private := flags == ["--private-postgres"]:
                 assert "`marquee_regional` is not empty" in self.restore("--overwrite", status=1)
+            else:
+                # The second database fails after the first is filled. The next attempt needs both empty again.
+                sql(flags[1], "CREATE SCHEMA other; CREATE EXTENSION pg_trgm SCHEMA other")
+                assert "nothing was restored: pg_restore failed" in self.restore(*flags, status=1)
+                sql(flags[1], "DROP SCHEMA other CASCADE")
             self.restore(*flags)
             (self.folder / "saved").unlink()
             server = self.serve()

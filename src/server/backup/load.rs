@@ -18,8 +18,8 @@ const DROPS: &str = "
 SELECT format('DROP %s IF EXISTS %s CASCADE', o.type, o.identity)
   FROM pg_depend d, pg_identify_object(d.classid, d.objid, 0) o
  WHERE d.refclassid = 'pg_namespace'::regclass AND d.refobjid = to_regnamespace('public')
-   AND o.type IN ('table', 'view', 'sequence', 'function', 'procedure', 'aggregate', 'type', 'collation')
-   AND NOT EXISTS (SELECT FROM pg_depend e WHERE (e.classid, e.objid) = (d.classid, d.objid) AND e.deptype IN ('e', 'i'))
+   AND o.type IN ('table', 'view', 'sequence', 'function', 'procedure', 'type')
+   AND NOT EXISTS (SELECT FROM pg_depend e WHERE (e.classid, e.objid) = (d.classid, d.objid) AND e.deptype = 'e')
  UNION ALL SELECT 'DROP SCHEMA marquee_clock CASCADE' WHERE to_regnamespace('marquee_clock') IS NOT NULL";
 
 /// Fills the databases of a restore that is under way. After a failure they are empty again.

@@ -31,9 +31,7 @@ fn time_of_day<'de, D: Deserializer<'de>>(input: D) -> Result<Time, D::Error> {
     let time = String::deserialize(input)
         .ok()
         .and_then(|text| format!("{text:0>5}").parse().ok().filter(|_| text.contains(':')));
-    time.ok_or_else(|| {
-        serde::de::Error::custom("`backup.at` must be a time of day in quotes, such as \"03:30\"")
-    })
+    time.ok_or_else(|| serde::de::Error::custom("must be a time of day in quotes, such as \"03:30\""))
 }
 
 /// The folder for backups.
