@@ -34,7 +34,7 @@ async fn returned_seats_reach_those_who_wait_before_anybody_who_polls() {
 
     let own = "/v1/waiting-list-entries";
     wait_until("the third place", async || bob.get(own).await.body["items"][0]["place"] == 3).await;
-    assert_eq!(bob.for_one_order(held.id()).get(own).await.body["items"], json!([]));
+    assert_eq!(bob.for_one_order(held.id()).get(own).await.status, 403);
     let lists = format!("/v1/cinemas/{}/waiting-lists", held.body["show"]["cinema_id"].as_str().unwrap());
     assert_eq!(staff.get(&lists).await.body["items"][0]["waiting"], json!({"entries": 3, "seats": 6}));
     global.erase_customers();

@@ -36,7 +36,11 @@ export const canReadMails = !!run.mail;
 export function mailTo(address: string, subject: string): string | undefined {
   const files = readdirSync(run.mail!).filter(name => name.endsWith('.eml'));
   const mails = files.sort().map(name => readFileSync(join(run.mail!, name), 'utf8').replaceAll('\r\n', '\n'));
-  return mails.findLast(mail => mail.includes(`\nTo: ${address}\n`) && mail.includes(`Subject: ${subject}\n`));
+  const found = mails.findLast(mail => mail.includes(`\nTo: ${address}\n`) && mail.includes(`Subject: ${subject}\n`));
+  if (!found?.includes('Content-Transfer-Encoding: quoted-printable')) return found;
+  return found
+    .replaceAll('=\n', '')
+    .replace(/(=[0-9A-F]{2})+/g, bytes => Buffer.from(bytes.replaceAll('=', ''), 'hex').toString());
 }
 
 /** Whether the region runs on this machine. */

@@ -15,7 +15,7 @@ export function DemandOfCinema({ id }: { id: string }) {
   const numbers = [text.seats, text.parties].map(text => ({ text, number: true }));
   return (
     <section style={{ marginTop: 'var(--s3)' }}>
-      <h2>{text.lists}</h2>
+      <h2 style={{ fontSize: 'var(--large)' }}>{text.lists}</h2>
       <Table label={text.lists} heads={[text.film, text.start, text.hall, ...numbers]}>
         {data.items.map(({ show_id, show, waiting }) => (
           <tr key={show_id}>
