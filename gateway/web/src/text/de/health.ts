@@ -12,7 +12,7 @@ export const health: typeof en = {
     off: 'Diese Plattform läuft in getrennten Diensten. Deren Metriken und Alarme zeigen ihren Zustand.',
   },
   regions: 'Regionen ansehen',
-  statuses: { ok: 'OK', warning: 'Warnung', failed: 'Störung', off: 'Nicht genutzt' },
+  statuses: { ok: 'OK', warning: 'Warnung', failed: 'Störung', off: 'Nicht geprüft' },
   topics: {
     database: 'Datenbank',
     disk: 'Speicherplatz',

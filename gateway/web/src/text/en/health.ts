@@ -1,5 +1,5 @@
 export const health = {
-  lead: 'The server checks itself every five minutes. When something fails, all admins get one mail.',
+  lead: 'The server checks itself every five minutes, and mails failures to all admins.',
   again: 'Check again',
   checked: (time: string) => `Checked: ${time}`,
   remedy: 'What to do',
@@ -10,7 +10,7 @@ export const health = {
     off: 'This platform runs as separate services. Their metrics and alerts show its health.',
   },
   regions: 'See the regions',
-  statuses: { ok: 'OK', warning: 'Warning', failed: 'Failed', off: 'Not used' },
+  statuses: { ok: 'OK', warning: 'Warning', failed: 'Failed', off: 'Not checked' },
   topics: {
     database: 'Database',
     disk: 'Disk',
