@@ -22,6 +22,8 @@ const browser = await chromium.launch({
     ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
     // Without a graphics card, Chromium would emulate one.
     '--disable-gpu',
+    // The headless shell cannot ask for permission. There is no camera while its file is missing.
+    '--use-fake-ui-for-media-stream',
     '--use-fake-device-for-media-stream',
     `--use-file-for-fake-video-capture=${cameraFile}`,
   ],
