@@ -5,12 +5,12 @@ use tokio_util::sync::CancellationToken;
 
 use super::reconcile;
 use crate::baskets::Day;
+use crate::providers::stripe::Stripe;
 use crate::testing::box_office::{BoxOffice, Caller};
 use crate::testing::provider::DECLINED;
-use crate::testing::{Answer, FakeGlobal, wait_until};
+use crate::testing::{Answer, FakeGlobal, TestRegion, wait_until};
 
-async fn open(global: &FakeGlobal) -> (BoxOffice, Day) {
-    let office = BoxOffice::open_with(Some(global)).await;
+async fn with_cinema(office: BoxOffice) -> (BoxOffice, Day) {
     let cinema = json!({"name": "Lichtburg", "address": "Main Street 1", "latitude": 52.5, "longitude": 13.4,
                         "time_zone": "Europe/Berlin", "currency": "EUR"});
     let cinema: CinemaId = office.region.write("POST", "/v1/cinemas", cinema).await.id().parse().unwrap();
@@ -28,10 +28,10 @@ async fn order(buyer: &Caller<'_>, day: &Day, body: Value) -> Answer {
 #[tokio::test]
 async fn only_the_buyer_of_a_paid_gift_order_gets_the_code_and_a_refund_ends_the_card_first() {
     let global = FakeGlobal::start().await;
-    let (office, day) = open(&global).await;
+    let (office, day) = with_cinema(BoxOffice::open_with(Some(&global)).await).await;
     let (app, book, stop) = (&office.region.app, day.cinema.id.book(), CancellationToken::new());
     let _projector = (office.region.project(&stop), stop.drop_guard());
-    let (ann, manager) = (office.sign_in("customer"), office.sign_in("manager"));
+    let [ann, manager, employee] = ["customer", "manager", "employee"].map(|role| office.sign_in(role));
     let gift = json!({"amount": 2500, "recipient_email": "ben@example.org", "sender_name": "Ann", "message": "Enjoy\r\n\r\nit"});
     let placed = order(&ann, &day, gift.clone()).await.body;
     assert_eq!((&placed["status"], &placed["code"]), (&json!("unpaid"), &json!(null)), "{placed}");
@@ -48,12 +48,16 @@ async fn only_the_buyer_of_a_paid_gift_order_gets_the_code_and_a_refund_ends_the
     assert_eq!(listed.body["items"][0]["gift_card"]["reservation_id"], id);
     let card = ann.get(&path).await;
     assert_eq!((&card.body["balance"]["amount"], &card.body["message"]), (&json!(2500), &json!("Enjoy it")));
-    let for_staff = manager.get(&path).await.body;
+    let for_staff = employee.get(&path).await.body;
     assert_eq!(
         json!(["status", "code", "qr_svg", "message"].map(|field| &for_staff[field])),
         json!(["issued", null, null, null])
     );
     assert_eq!(office.sign_in("customer").get(&path).await.status, 404);
+    let (correction, other) =
+        (format!("/v1/reservations/{id}/confirmation"), json!({"contact_email": "eve@example.org"}));
+    assert_eq!(employee.send("POST", &correction, "c", other).await.status, 409);
+    assert!(global.confirmations().is_empty());
     for row in app.pool.get().await.unwrap().query("SELECT events FROM show_journal", &[]).await.unwrap() {
         let entry = String::from_utf8(row.get(0)).unwrap();
         assert!([card.code(), "ben@", "Enjoy"].iter().all(|secret| !entry.contains(secret)), "{entry}");
@@ -66,11 +70,11 @@ async fn only_the_buyer_of_a_paid_gift_order_gets_the_code_and_a_refund_ends_the
         (&own["gift_card"]["code"], own["payments"].as_array().unwrap().len()),
         (&card.body["code"], 2)
     );
-    assert_eq!(manager.get("/v1/me/data/orders").await.body["items"], json!([]));
+    assert_eq!(employee.get("/v1/me/data/orders").await.body["items"], json!([]));
     assert_eq!(ann.for_one_order(id).get("/v1/me/data/orders").await.status, 403);
 
     let refunds = format!("/v1/payments/{}/refunds", payment.id());
-    let refused = manager.send("POST", &refunds, "r", json!({"amount": 1, "reason": "goodwill"})).await;
+    let refused = employee.send("POST", &refunds, "r", json!({"amount": 1, "reason": "goodwill"})).await;
     assert_eq!(refused.body["reason"], "gift-card-not-reversed");
     let reverse = format!("/v1/gift-codes/{}/reverse", listed.column("id")[0]);
     assert_eq!(manager.send("POST", &reverse, "r", json!({})).await.status, 200);
@@ -83,7 +87,7 @@ async fn only_the_buyer_of_a_paid_gift_order_gets_the_code_and_a_refund_ends_the
 #[tokio::test]
 async fn a_gift_order_names_its_invalid_field() {
     let global = FakeGlobal::start().await;
-    let (office, day) = open(&global).await;
+    let (office, day) = with_cinema(BoxOffice::open_with(Some(&global)).await).await;
     let ann = office.sign_in("customer");
     let valid = json!({"amount": 25_000, "recipient_email": "ben@example.org", "sender_name": "A.J. Smith",
                        "message": "For 24.12., e.g. with Dr. No... 🎬"});
@@ -102,4 +106,20 @@ async fn a_gift_order_names_its_invalid_field() {
         assert_eq!(order(&ann, &day, body).await.fields(), [field]);
     }
     assert_eq!(order(&ann, &day, valid).await.status, 201);
+}
+
+#[tokio::test]
+async fn a_cinema_without_online_payment_takes_no_gift_order() {
+    let show::Created { cinema: other, show, .. } = show::testing::facts();
+    let account = json!({"secret_key": "sk_test_north", "cinemas": [other]});
+    let provider = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let url = format!("http://{}", provider.local_addr().unwrap());
+    let config = json!({"api_url": url, "accounts": {"north": account}});
+    let stripe = Stripe::new(&serde_json::from_value(config).unwrap()).unwrap();
+    let region = TestRegion::start_with(None, Box::new(stripe)).await;
+    let (office, day) = with_cinema(BoxOffice { region, provider: Default::default(), show }).await;
+    let offer = office.region.get(&format!("/v1/cinemas/{}/gift-card-offer", day.cinema.id)).await;
+    assert_eq!(offer.body["available"], false);
+    let refused = order(&office.sign_in("customer"), &day, json!({"amount": 2500})).await;
+    assert_eq!(refused.body["reason"], "gift-cards-not-sold");
 }

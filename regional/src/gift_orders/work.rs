@@ -121,7 +121,7 @@ async fn mail(app: &App, day: &ShowHandle, id: ReservationId) -> Result<bool, Pr
             company_id: cinema.company_id.to_string(),
             cinema: cinema.name.clone(),
             cinema_id: cinema.id.to_string(),
-            country: cinema.profile.country.clone().unwrap_or_default(),
+            country: papers::country_of(cinema.profile.country.as_deref(), cinema.currency.as_str()).into(),
             amount: format!("{} {}", gift.card.amount.decimal(), gift.card.amount.currency),
             sealed: gift.sealed.sealed().to_vec().into(),
             is_refunded: order.status == ReservationStatus::Refunded,

@@ -147,6 +147,10 @@ pub async fn confirm(
     OptionalIdempotencyKey(key): OptionalIdempotencyKey,
     Json(body): Json<NewConfirmation>,
 ) -> Result<Response, ErrorResponse> {
+    // The day would refuse only after `global` has taken the address, whose owner could then open a gift card's code.
+    if id.show().is_day() {
+        return Err(Problem::from(show::Refusal::WrongState(show::Obstacle::ItemsOnly)).into());
+    }
     let address = contact(body.contact_email.as_deref())?;
     let handle = app.show_handle(id.show(), "reservation").await?;
     let found = handle.read(|show| {

@@ -35,7 +35,7 @@ function Withdraw({ id, name, onDone }: { id: string; name: string; onDone: () =
   const { busy, problem, run } = useSubmit(() => call('delete', '/v1/me/consents/{id}', { path: { id } }).then(onDone));
   return (
     <div>
-      <Button aria-label={`${text.withdraw}: ${name}`} busy={busy} onClick={run}>
+      <Button style={{ whiteSpace: 'nowrap' }} aria-label={`${text.withdraw}: ${name}`} busy={busy} onClick={run}>
         {text.withdraw}
       </Button>
       <ProblemNote problem={problem} />

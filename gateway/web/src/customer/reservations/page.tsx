@@ -67,7 +67,11 @@ function Reservations() {
   const past = items.filter(reservation => !isComing(reservation) && !reservation.gift_card);
   return (
     <article>
-      <h1>{ui.tickets}</h1>
+      <header class="section-head">
+        <h1>{ui.tickets}</h1>
+        {/* The navigation offers guests to sign in instead, but they have consents and data too. */}
+        {visitor.value?.guest && <a href="/account">{ui.account}</a>}
+      </header>
       {!answer && <p class="notice">{text.offline}</p>}
       {data.missing.length > 0 && (
         <p class="notice">
