@@ -332,7 +332,8 @@ impl<'a> Reader<'a> {
         notice.details.facts =
             Some(ShowBrief::of(self.show).facts()).filter(|facts| *facts != Default::default());
         let facts = &self.show.plan.facts;
-        let mut content = content::order(self.show, order, then.valid_seats(), &then.receipts);
+        let seats = then.seats.iter().map(|line| (line.seat, Some(line.category)));
+        let mut content = content::order(self.show, order, seats, &then.receipts);
         (content.sequence, content.changed_at) = (self.record.seq, self.group().at);
         notice.details.hall.clone_from(&facts.hall_name);
         notice.details.ticket = Some(Ticket {

@@ -13,7 +13,7 @@ pub(super) struct OrderThen<'a> {
     /// Those of the record and of earlier ones.
     pub receipts: Vec<Receipt<'a>>,
     later_receipts: Vec<Receipt<'a>>,
-    seats: Vec<Line>,
+    pub seats: Vec<Line>,
     given_up: &'a [Line],
 }
 

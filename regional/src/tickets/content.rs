@@ -1,7 +1,7 @@
 //! What the ticket of an order says, from the state of its show.
 
 use papers::{Order, ReceiptLine, Seat, Subject, Tax};
-use show::{BreakdownLine, LineKind, Receipt, Reservation, Show, WithId};
+use show::{BreakdownLine, Category, LineKind, Receipt, Reservation, Show, WithId};
 
 use crate::reservations::view::ShowBrief;
 use crate::shows::view::local_text;
@@ -10,7 +10,7 @@ use crate::shows::view::local_text;
 pub fn order(
     show: &Show,
     reservation: WithId<'_, Reservation>,
-    seats: impl Iterator<Item = u32>,
+    seats: impl Iterator<Item = (u32, Option<Category>)>,
     receipts: &[Receipt<'_>],
 ) -> Order {
     let brief = ShowBrief::of(show);
@@ -28,7 +28,7 @@ pub fn order(
         address: show.plan.facts.address.clone(),
         country: country(show).to_owned(),
         hall: brief.hall_name,
-        seats: seats.map(|index| seat(show, &reservation, index)).collect(),
+        seats: seats.map(|line| seat(show, &reservation, line)).collect(),
         food: food(receipts),
         receipts: receipts.iter().map(|one| receipt(show, one)).collect(),
         code: String::new(),
@@ -45,11 +45,11 @@ pub fn amount(show: &Show, minor: i64) -> String {
     format!("{} {}", show.plan.money(minor).decimal(), show.plan.facts.currency)
 }
 
-fn seat(show: &Show, reservation: &Reservation, index: u32) -> Seat {
+fn seat(show: &Show, reservation: &Reservation, (index, category): (u32, Option<Category>)) -> Seat {
     let in_hall = index.checked_sub(show.plan.present().start);
     let row = in_hall.and_then(|seat| show.plan.rows().iter().find(|row| row.seats.contains(&seat)));
-    let terms = show.category_terms(reservation, index);
-    let code = reservation.category_of(index).map(|category| show.category(category));
+    let code = category.map(|category| show.category(category));
+    let terms = code.and_then(|code| reservation.terms()?.category(code));
     Seat {
         name: show.plan.place(index).name.to_owned(),
         row: row.map(|row| row.name.to_string()).unwrap_or_default(),

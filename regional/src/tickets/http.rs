@@ -115,11 +115,9 @@ pub(super) async fn read(
         Some("pdf") => {
             let found = handle.read(|show| {
                 let (reservation, ticket) = show.ticket(id)?;
+                let seats = [(ticket.seat, reservation.category_of(ticket.seat))].into_iter();
                 let code = if ticket.is_void() { String::new() } else { view.token.clone() };
-                Some((
-                    Order { code, ..content::order(show, reservation, [ticket.seat].into_iter(), &[]) },
-                    show.plan.clone(),
-                ))
+                Some((Order { code, ..content::order(show, reservation, seats, &[]) }, show.plan.clone()))
             });
             let (order, plan) = found.ok_or_else(missing)?;
             Ok(with_show_headers(

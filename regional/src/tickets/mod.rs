@@ -10,6 +10,8 @@ pub mod keys;
 mod look;
 mod of_order;
 mod short_code;
+#[cfg(test)]
+mod tests;
 mod wallets;
 
 use common::authz::Permission;

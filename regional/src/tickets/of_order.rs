@@ -93,7 +93,10 @@ pub(super) async fn read(
     let handle = app.show_handle(id.show(), "reservation").await?;
     let found = handle.read(|show| {
         let reservation = show.reservations.get(&id)?;
-        let seats = reservation.tickets().filter(|ticket| !ticket.is_void()).map(|ticket| ticket.seat);
+        let seats = reservation
+            .tickets()
+            .filter(|ticket| !ticket.is_void())
+            .map(|ticket| (ticket.seat, reservation.category_of(ticket.seat)));
         let order = content::order(show, reservation, seats, &show.receipts_of(&reservation));
         Some((access::owner(&authorized, id.show(), &reservation), order, show.plan.clone()))
     });

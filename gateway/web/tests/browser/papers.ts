@@ -7,7 +7,7 @@ import type { Page } from 'playwright-core';
 import type { Cinema, Film } from '../../src/api/types.ts';
 import { here, post, put, until } from './api.ts';
 import { newCinema, unique } from './fixtures.ts';
-import { canReadMails, mailTo } from './platform.ts';
+import { canReadMails, rawMailTo } from './platform.ts';
 
 export const canReadPapers = canReadMails && !!process.env.E2E_PYTHON;
 
@@ -34,8 +34,8 @@ export function read<Kind extends keyof Found>(kind: Kind, input: Buffer | strin
 }
 
 export async function readMail(address: string, subject: string) {
-  await until(() => Promise.resolve(!!mailTo(address, subject)));
-  return read('mail', mailTo(address, subject)!);
+  await until(() => Promise.resolve(!!rawMailTo(address, subject)));
+  return read('mail', rawMailTo(address, subject)!);
 }
 
 /** A moon on a dark ground, in base64. */

@@ -32,11 +32,16 @@ export function accountOf(role: string, region: string): Account {
 
 export const canReadMails = !!run.mail;
 
-/** The text of the newest mail to this address with this subject; undefined if there is none yet. */
-export function mailTo(address: string, subject: string): string | undefined {
+/** The file of the newest mail to this address with this subject; undefined if there is none yet. */
+export function rawMailTo(address: string, subject: string): string | undefined {
   const files = readdirSync(run.mail!).filter(name => name.endsWith('.eml'));
   const mails = files.sort().map(name => readFileSync(join(run.mail!, name), 'utf8').replaceAll('\r\n', '\n'));
-  const found = mails.findLast(mail => mail.includes(`\nTo: ${address}\n`) && mail.includes(`Subject: ${subject}\n`));
+  return mails.findLast(mail => mail.includes(`\nTo: ${address}\n`) && mail.includes(`Subject: ${subject}\n`));
+}
+
+/** As `rawMailTo`, with its text decoded. That damages attachments. */
+export function mailTo(address: string, subject: string): string | undefined {
+  const found = rawMailTo(address, subject);
   if (!found?.includes('Content-Transfer-Encoding: quoted-printable')) return found;
   return found
     .replaceAll('=\n', '')

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
 import type { Show } from '../../src/api/types.ts';
-import { here, post, put } from './api.ts';
+import { here, post, put, until } from './api.ts';
 import { check } from './axe.ts';
 import { giveName, seat, visit } from './browser.ts';
 import { now } from './clock.ts';
@@ -82,6 +82,12 @@ test('page, mail and PDF have one code, the same facts and the brand, whose text
   assert.ok(Number(/SEQUENCE:(\d+)/.exec(String(await download('Add to calendar')))![1]) > mail.calendar.sequence);
   await page.getByText('Arriving separately?').click();
   await check(page, 'the ticket of a group');
+
+  await until(() => page.evaluate(async () => !!(await caches.match('/reservations/saved', { ignoreVary: true }))));
+  await page.context().setOffline(true);
+  await page.reload();
+  await page.getByText('You are offline.').waitFor();
+  assertHas(await page.locator('.ticket').innerText(), [...facts, 'Begins 15 min late']);
 
   await page.goto('about:blank');
   await page.setContent(mail.html);

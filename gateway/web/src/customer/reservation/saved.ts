@@ -47,9 +47,9 @@ export async function saveTickets(saved: Saved): Promise<void> {
   await forgetOld(cache);
   await navigator.serviceWorker.register('/service-worker.js');
   const { active } = await navigator.serviceWorker.ready;
-  // The service worker caches this page with its scripts and styles.
+  // The service worker caches this page with its scripts and styles. A shop's icon is a `data:` URL, which no cache takes.
   const parts = document.querySelectorAll<HTMLElement>(
-    'script[src], link[rel=stylesheet], link[rel=modulepreload], link[rel=icon]',
+    'script[src], link[rel=stylesheet], link[rel=modulepreload], link[href="/icon.svg"]',
   );
   active?.postMessage({ keep: [...parts].map(part => part.getAttribute('src') ?? part.getAttribute('href')) });
 }
