@@ -10,7 +10,8 @@ use std::time::Duration;
 use anyhow::Context;
 use percent_encoding::{NON_ALPHANUMERIC, percent_decode_str, percent_encode};
 use rustix::process::{Pid, Signal};
-use tokio::process::{Child, Command};
+use tokio::io::{AsyncBufReadExt, BufReader};
+use tokio::process::{Child, ChildStderr, Command};
 
 use super::folder::digest_name;
 use super::installation::own_program;
@@ -158,9 +159,10 @@ async fn launch(folder: &Folder) -> anyhow::Result<Child> {
     for _ in 0..START_ATTEMPTS {
         remove_stale_locks(&folder.postgres(), &socket);
         let mut command = guarded(folder, "postgres")?;
-        command.arg("-D").arg(folder.postgres()).arg("-k").arg(&socket);
+        command.arg("-D").arg(folder.postgres()).arg("-k").arg(&socket).stderr(Stdio::piped());
         let mut child =
             command.args(["--port=5432", "--listen_addresses=", "--unix_socket_permissions=0700"]).spawn()?;
+        tokio::spawn(pass_on(child.stderr.take().context("the log of Postgres has no pipe")?));
         // Without a time limit, because recovery takes as long as it takes.
         while child.try_wait()?.is_none() {
             if status(&folder.postgres()) == child.id().map(|pid| (pid, true)) {
@@ -173,6 +175,18 @@ async fn launch(folder: &Folder) -> anyhow::Result<Child> {
     anyhow::bail!(
         "Postgres does not start, for the reason above; if its files are damaged, use `marquee restore`"
     )
+}
+
+/// Copies the server's log, without the ordinary ends of connections, which it calls fatal too.
+async fn pass_on(log: ChildStderr) {
+    const HARMLESS: [&str; 2] = ["due to administrator command", "connection to client lost"];
+    let mut lines = BufReader::new(log).split(b'\n');
+    while let Ok(Some(line)) = lines.next_segment().await {
+        let line = String::from_utf8_lossy(&line);
+        if !HARMLESS.iter().any(|end| line.ends_with(end)) {
+            eprintln!("{line}");
+        }
+    }
 }
 
 /// The server's process and whether it is ready, from where `pg_ctl` reads them.

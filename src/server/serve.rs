@@ -166,7 +166,11 @@ impl Running {
         services.start("raft", |stop| raft::run(configs.raft, stop)).await?;
         let watching = context.stop.child_token();
         let view = context.registry.watch_from(None, watching.clone());
-        view.synced().await;
+        services.wait_for(|| async { (!view.is_synced()).then(|| "the registry".to_owned()) }).await?;
+        anyhow::ensure!(
+            view.regions().len() <= 1,
+            "other regions have joined; run the separate services from `marquee split`"
+        );
         if let Some(other) = view.regions().iter().find(|region| region.name != installation.settings.region)
         {
             anyhow::bail!(

@@ -60,7 +60,8 @@ class Growing(InstallationTest):
         for process in [*first, self.postgres]:
             process.kill()
         self.sell_and_find_all("us")
-        assert [cinema["name"] for cinema in until(lambda: self.at("us").get("/v1/cinemas?region=main")["items"])] == ["Rex"]
+        cinema = self.at("us").get(f"/v1/shows/{self.show}")["cinema_id"]
+        assert until(lambda: self.at("us").get(f"/v1/cinemas/{cinema}"))["name"] == "Rex"
 
     @long_test
     def test_separate_services_without_certificates_get_them(self):

@@ -48,19 +48,19 @@ export const Footer = () => (
   <>
     {shop.texts.length ? <LegalLinks /> : <p>{ui.claim}</p>}
     <p class="languages">
-      {(Object.keys(/^\/(staff|operator)/.test(location.pathname) ? staffLanguages : languages) as Language[]).map(
-        code => (
-          <button
-            key={code}
-            type="button"
-            lang={code}
-            aria-pressed={code === language}
-            onClick={() => chooseLanguage(code)}
-          >
-            {languages[code]}
-          </button>
-        ),
-      )}
+      {(
+        Object.keys(/^\/(staff|operator|setup)/.test(location.pathname) ? staffLanguages : languages) as Language[]
+      ).map(code => (
+        <button
+          key={code}
+          type="button"
+          lang={code}
+          aria-pressed={code === language}
+          onClick={() => chooseLanguage(code)}
+        >
+          {languages[code]}
+        </button>
+      ))}
     </p>
   </>
 );
