@@ -29,15 +29,15 @@ const fact = (label: string, value: unknown) =>
 export const lacksGroupCode = ({ reservation, codes }: Saved) =>
   !codes[reservation.id] && Object.keys(codes).length > 0;
 
-export function TicketCard(saved: Saved) {
-  const { reservation, codes, facts } = saved;
+export function TicketCard(saved: Saved & { isOffline: boolean }) {
+  const { reservation, codes, facts, isOffline } = saved;
   const { id, show, seats } = reservation;
   const [first, second] = validTickets(reservation);
   return (
     <section class="ticket valid">
       <div>
-        <header class="pictured">
-          <FilmPicture showId={reservation.show_id} />
+        <header class={isOffline ? '' : 'pictured'}>
+          {!isOffline && <FilmPicture showId={reservation.show_id} />}
           <h1>{show.title}</h1>
           <time dateTime={show.starts_at}>
             {longDate(show.starts_at_local)} <strong>{clockTime(show.starts_at_local)}</strong>

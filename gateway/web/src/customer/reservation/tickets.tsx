@@ -38,7 +38,7 @@ export function Tickets({ isOffline, onChange, ...saved }: Props) {
   return (
     <>
       {isOffline && <p class="notice">{text.offline}</p>}
-      <TicketCard {...saved} />
+      <TicketCard {...saved} isOffline={isOffline} />
       {others.map(({ id, seat, status }) => (
         <p key={id} class="ticket soft">
           {ticketTitle(seat, reservation)}: {text.ticketStatus[status]}
