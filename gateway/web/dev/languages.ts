@@ -23,7 +23,8 @@ export function translate(): Plugin {
         const language = languageIn(this.environment);
         if (!language) return undefined;
         const translated = source.replace('/en/', `/${language}/`);
-        if (!existsSync(join(dirname(importer), translated))) return undefined;
+        const file = join(dirname(importer), translated);
+        if (!existsSync(file)) this.error(`The translation ${file} is missing.`);
         return this.resolve(translated, importer);
       },
     },

@@ -1,0 +1,37 @@
+import type { browse as en } from '../en/browse.ts';
+import { plural } from '../language.ts';
+
+export const browse: typeof en = {
+  homeTitle: 'Films et billets',
+  beginsNext: 'Prochaines séances',
+  nowShowing: 'À l’affiche',
+  days: 'Jour',
+  tonight: 'Cette nuit',
+  search: 'Chercher un film',
+  nothingFound: 'Aucune séance ne correspond ce jour-là.',
+  nothingOnDay: 'Aucune séance ce jour-là.',
+  incomplete: 'Une partie de la liste n’a pas pu être chargée.',
+  count: shows => plural(shows, { one: '# séance', other: '# séances' }),
+  filters: { time: 'Horaire', version: 'Version', access: 'Accessibilité', genre: 'Genre' },
+  times: { morning: 'Matin', afternoon: 'Après-midi', evening: 'Soir', late: 'Nuit' },
+  all: 'Tout',
+  clear: 'Effacer les filtres',
+  otherDays: 'Les autres jours',
+  comingSoon: 'Prochainement',
+  giftCards: 'Cartes cadeaux',
+  chooseCinema: 'Choisissez votre cinéma',
+  findCinema: 'Ville ou nom',
+  noCinema: 'Aucun cinéma ne correspond.',
+  allCinemas: 'Tous les cinémas',
+  elsewhere: 'Horaires de tous les cinémas',
+  noShows: 'Aucune séance prévue pour l’instant.',
+  room: { few: 'presque complet', none: 'complet' },
+  shows: 'Séances',
+  nearMe: 'Les plus proches',
+  noPlace: 'Votre position est indisponible.',
+  halls: (halls, seats) =>
+    `${plural(halls, { one: '# salle', other: '# salles' })}, ${plural(seats, { one: '# place', other: '# places' })}`,
+  director: 'De',
+  cast: 'Avec',
+  trailer: 'Voir la bande-annonce',
+};

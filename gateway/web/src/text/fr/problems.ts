@@ -1,0 +1,38 @@
+import type { problems as en } from '../en/problems.ts';
+
+export const problems: typeof en = {
+  title: 'Un problème est survenu',
+  notFoundTitle: 'Introuvable',
+  noSuchPage: 'Cette page n’existe pas.',
+  signedOut: 'Veuillez vous reconnecter.',
+  busy: 'Indisponible. Réessayez dans un instant.',
+  ours: 'Erreur de notre part. Réessayez dans un instant.',
+  fields: 'Vérifiez les champs signalés.',
+  byReason: {
+    crowded: 'Forte affluence. Réessayez dans un instant.',
+    'show-paused': 'Vente suspendue. Réessayez dans un instant.',
+    unconfirmed: 'Pas encore confirmé. Réessayez : rien ne sera réservé deux fois.',
+    payments: 'Paiement par carte indisponible. Réessayez plus tard.',
+  },
+  byCode: {
+    network: 'Site injoignable. Vérifiez votre connexion.',
+    'needs-https': 'Pour vous connecter ou réserver, ouvrez cette page en https://.',
+    forbidden: 'Votre compte n’a pas ce droit.',
+    'not-found': 'Cela n’existe pas ou ne vous appartient pas.',
+    'seats-unavailable': 'Des places viennent d’être prises. Choisissez-en d’autres.',
+    'single-seat-gap': 'Une place resterait isolée. Décalez-vous d’une place.',
+    'companion-alone': 'Une place accompagnateur se réserve avec la place pour fauteuil roulant voisine.',
+    'seat-limit': 'Limite de places atteinte pour cette séance.',
+    'category-not-offered': 'Tarif indisponible. Choisissez-en un autre.',
+    'category-limit': 'Trop de billets à ce tarif. Choisissez-en un autre.',
+    'address-limit': 'Trop de places réservées depuis votre connexion pour cette séance.',
+    'hold-limit': 'Trop de places non payées depuis votre connexion. Choisissez-en d’autres ou réessayez plus tard.',
+    'not-on-sale': 'Cette séance n’est pas en vente.',
+    'reservation-expired': 'Délai de paiement écoulé : les places sont libérées.',
+    'payment-under-way': 'Paiement en cours. Ne payez pas à nouveau.',
+    'show-archived': 'Cette séance passée n’est plus consultable.',
+    'wrong-state': 'Ce n’est plus possible. Rechargez la page.',
+    'too-many-attempts': 'Trop d’essais. Patientez quelques minutes.',
+    'too-many-messages': 'Trop de messages à ce destinataire. Réessayez plus tard.',
+  },
+};

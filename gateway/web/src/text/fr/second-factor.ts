@@ -1,0 +1,37 @@
+import type { secondFactor as en } from '../en/second-factor.ts';
+
+export const secondFactor: typeof en = {
+  title: 'Second facteur',
+  appCode: 'Code de l’application',
+  appCodeHint: 'Les six chiffres affichés pour Marquee dans votre application d’authentification.',
+  recoveryCode: 'Code de secours',
+  recoveryCodeHint: 'Chacun sert une fois. S’il n’en reste plus, contactez votre administrateur.',
+  useRecoveryCode: 'Utiliser un code de secours',
+  useApp: 'Utiliser l’application',
+  wrongCode: 'Code incorrect ou déjà utilisé. Saisissez le suivant.',
+  back: 'Retour',
+  isOff: 'Protégez votre compte avec le code d’une application mobile. Le mot de passe seul ne suffira plus.',
+  setUp: 'Configurer un second facteur',
+  scan: 'Scannez ceci avec une application d’authentification et saisissez le code affiché.',
+  qrCode: 'Code QR pour l’application d’authentification',
+  orType: 'Ou saisissez cette clé dans l’application :',
+  turnOn: 'Activer',
+  signsOut: 'Vos autres appareils seront déconnectés.',
+  cancel: 'Annuler',
+  keepCodes:
+    'Gardez ces codes de secours en lieu sûr, hors de votre téléphone. Chacun permet une connexion sans l’application. Ils ne seront plus affichés.',
+  download: 'Télécharger',
+  fileName: 'marquee-codes-de-secours.txt',
+  kept: 'Je les ai enregistrés',
+  isOn: 'La connexion demande un code de l’application.',
+  codesLeft: count => `Codes de secours restants : ${count}.`,
+  renew: 'Nouveaux codes de secours',
+  renewHint: 'Vos codes de secours actuels ne seront plus valables.',
+  turnOff: 'Désactiver',
+  turnOffHint: 'Le mot de passe seul suffira de nouveau.',
+  byCode: {
+    'no-second-factor': 'Le second facteur est déjà désactivé. Rechargez la page.',
+    'second-factor-exists': 'Le second facteur est déjà activé. Rechargez la page.',
+    'second-factor-not-begun': 'Cette clé n’est plus valable. Annulez et recommencez.',
+  },
+};

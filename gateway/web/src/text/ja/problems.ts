@@ -1,0 +1,38 @@
+import type { problems as en } from '../en/problems.ts';
+
+export const problems: typeof en = {
+  title: 'エラー',
+  notFoundTitle: '見つかりません',
+  noSuchPage: 'ページが見つかりません。',
+  signedOut: '再度ログインしてください。',
+  busy: '現在利用できません。後ほどお試しください。',
+  ours: 'システムエラーです。後ほどお試しください。',
+  fields: '入力を確認してください。',
+  byReason: {
+    crowded: '混雑中です。後ほどお試しください。',
+    'show-paused': '販売停止中です。後ほどお試しください。',
+    unconfirmed: '未確認です。再度お試しください。二重予約にはなりません。',
+    payments: '現在カード決済できません。後ほどお試しください。',
+  },
+  byCode: {
+    network: '接続を確認してください。',
+    'needs-https': 'ログインと予約は https:// で接続してください。',
+    forbidden: '権限がありません。',
+    'not-found': '存在しないか、権限がありません。',
+    'seats-unavailable': '座席が埋まりました。別の座席を選択してください。',
+    'single-seat-gap': '1席だけ空けずに選択してください。',
+    'companion-alone': '同伴席は隣の車椅子スペースと共に選択してください。',
+    'seat-limit': '予約できる座席数の上限です。',
+    'category-not-offered': '販売のない券種です。別の券種を選択してください。',
+    'category-limit': '枚数の上限です。別の券種を選択してください。',
+    'address-limit': 'この回線から予約できる座席数の上限です。',
+    'hold-limit': 'この回線から確保できる座席数の上限です。別の座席か、後ほどお試しください。',
+    'not-on-sale': '現在販売していません。',
+    'reservation-expired': 'お支払い期限が過ぎ、座席を解放しました。',
+    'payment-under-way': '決済中です。再度のお支払いは不要です。',
+    'show-archived': '過去の上映は表示できません。',
+    'wrong-state': '現在利用できません。ページを更新してください。',
+    'too-many-attempts': '試行回数の上限です。数分後にお試しください。',
+    'too-many-messages': '送信回数の上限です。後ほどお試しください。',
+  },
+};

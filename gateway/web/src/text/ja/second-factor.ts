@@ -1,0 +1,37 @@
+import type { secondFactor as en } from '../en/second-factor.ts';
+
+export const secondFactor: typeof en = {
+  title: '2段階認証',
+  appCode: 'アプリのコード',
+  appCodeHint: '認証アプリに表示されるMarqueeの6桁の数字です。',
+  recoveryCode: 'リカバリーコード',
+  recoveryCodeHint: '各1回のみ有効です。残りがない場合は管理者にご連絡ください。',
+  useRecoveryCode: 'リカバリーコードを使う',
+  useApp: 'アプリを使う',
+  wrongCode: 'コードが違うか、使用済みです。次のコードを入力してください。',
+  back: '戻る',
+  isOff: '認証アプリのコードでアカウントを保護します。パスワードだけではログインできなくなります。',
+  setUp: '2段階認証を設定',
+  scan: '認証アプリで読み取り、表示されるコードを入力してください。',
+  qrCode: '認証アプリ用QRコード',
+  orType: 'またはアプリにこのキーを入力：',
+  turnOn: '有効にする',
+  signsOut: '他の端末からログアウトします。',
+  cancel: 'キャンセル',
+  keepCodes:
+    'リカバリーコードはスマートフォンとは別の安全な場所に保管してください。各1回、アプリなしでログインできます。再表示はできません。',
+  download: 'ダウンロード',
+  fileName: 'marquee-recovery-codes.txt',
+  kept: '保存しました',
+  isOn: 'ログインにはアプリのコードが必要です。',
+  codesLeft: count => `リカバリーコードは残り${count}個です。`,
+  renew: 'リカバリーコードを再発行',
+  renewHint: '現在のリカバリーコードは無効になります。',
+  turnOff: '無効にする',
+  turnOffHint: 'パスワードだけでログインできるようになります。',
+  byCode: {
+    'no-second-factor': '2段階認証はすでに無効です。ページを更新してください。',
+    'second-factor-exists': '2段階認証はすでに有効です。ページを更新してください。',
+    'second-factor-not-begun': 'このキーは無効です。キャンセルしてやり直してください。',
+  },
+};

@@ -1,0 +1,37 @@
+import type { browse as en } from '../en/browse.ts';
+import { plural } from '../language.ts';
+
+export const browse: typeof en = {
+  homeTitle: 'Filmy i bilety',
+  beginsNext: 'Najbliższe seanse',
+  nowShowing: 'Teraz gramy',
+  days: 'Dzień',
+  tonight: 'Tej nocy',
+  search: 'Szukaj filmu',
+  nothingFound: 'Brak pasujących seansów w tym dniu.',
+  nothingOnDay: 'Brak seansów w tym dniu.',
+  incomplete: 'Nie udało się wczytać części listy.',
+  count: shows => plural(shows, { one: '# seans', few: '# seanse', other: '# seansów' }),
+  filters: { time: 'Pora', version: 'Wersja', access: 'Dostępność', genre: 'Gatunek' },
+  times: { morning: 'Rano', afternoon: 'Po południu', evening: 'Wieczorem', late: 'Nocą' },
+  all: 'Wszystkie',
+  clear: 'Wyczyść filtry',
+  otherDays: 'W inne dni',
+  comingSoon: 'Wkrótce',
+  giftCards: 'Karty podarunkowe',
+  chooseCinema: 'Wybierz kino',
+  findCinema: 'Miasto lub nazwa',
+  noCinema: 'Nie znaleziono kina.',
+  allCinemas: 'Wszystkie kina',
+  elsewhere: 'Seanse we wszystkich kinach',
+  noShows: 'Na razie nie ma seansów.',
+  room: { few: 'mało miejsc', none: 'wyprzedane' },
+  shows: 'Seanse',
+  nearMe: 'Od najbliższego',
+  noPlace: 'Nie udało się ustalić lokalizacji.',
+  halls: (halls, seats) =>
+    `${plural(halls, { one: '# sala', few: '# sale', other: '# sal' })}, ${plural(seats, { one: '# miejsce', few: '# miejsca', other: '# miejsc' })}`,
+  director: 'Reżyseria',
+  cast: 'Obsada',
+  trailer: 'Zobacz zwiastun',
+};

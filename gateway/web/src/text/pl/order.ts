@@ -1,0 +1,41 @@
+import type { order as en } from '../en/order.ts';
+
+export const order: typeof en = {
+  fee: {
+    ticket: (label, amount) => `${label}: ${amount} za bilet, wliczone w ceny.`,
+    order: (label, amount) => `${label}: ${amount} za zamówienie, wliczone w sumę.`,
+  },
+  notRefunded: 'Bez zwrotu, jeśli anulujesz.',
+  taxInTotal: 'Ceny netto, suma z podatkiem.',
+  proof: (category, proof) => `${category}, pokaż przy wejściu: ${proof}`,
+  limit: (category, most) => `${category}: do ${most} na zamówienie.`,
+  tiers: tiers => `Jeśli anulujesz: ${tiers}. Później nie można anulować.`,
+  tier: (time, share, fee) =>
+    `zwrot ${share}${fee && ` minus ${fee} za bilet`} przed seansem${time && ` (co najmniej ${time})`}`,
+  inFull: until => `Kino zmieniło termin, salę lub miejsca. Jeśli anulujesz do ${until}, zwrócimy całość.`,
+  noTiers: 'Biletów nie można anulować ani wymienić.',
+  food: 'Jedzenie i napoje',
+  more: label => `Dodaj: ${label}`,
+  fewer: label => `Usuń: ${label}`,
+  collect: reference => `Odbierz w kasie z kodem ${reference}.`,
+  handOut: 'Wydaj',
+  handedOut: at => `Wydano: ${at}`,
+  breakdown: 'Szczegóły ceny',
+  lines: { cancellation_fee: 'Opłata za anulowanie', refund: 'Zwrot', rounding: 'Zaokrąglenie' },
+  discount: amount => `po rabacie ${amount}`,
+  tax: (rate, net, name = 'Podatek') => `${name} ${rate} od ${net}`,
+  includedTax: (rate, net, name = 'podatek') => `W tym ${name} ${rate} od ${net}`,
+  total: 'Razem',
+  receipts: 'Potwierdzenia',
+  kinds: {
+    sale: 'Potwierdzenie zakupu',
+    cancellation: 'Korekta',
+    refund: 'Korekta',
+    exchange: 'Potwierdzenie wymiany',
+  },
+  series: 'Seria',
+  corrects: number => `Korekta potwierdzenia ${number}`,
+  taxId: 'NIP',
+  noReceipts: 'Brak potwierdzenia: nic nie zapłacono.',
+  print: 'Drukuj',
+};

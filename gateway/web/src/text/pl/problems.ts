@@ -1,0 +1,38 @@
+import type { problems as en } from '../en/problems.ts';
+
+export const problems: typeof en = {
+  title: 'Nie udało się',
+  notFoundTitle: 'Nie znaleziono',
+  noSuchPage: 'Nie ma takiej strony.',
+  signedOut: 'Zaloguj się ponownie.',
+  busy: 'Chwilowo niedostępne. Spróbuj za chwilę.',
+  ours: 'To nasz błąd. Spróbuj za chwilę.',
+  fields: 'Sprawdź zaznaczone pola.',
+  byReason: {
+    crowded: 'Duży ruch. Spróbuj za chwilę.',
+    'show-paused': 'Sprzedaż wstrzymana. Spróbuj za chwilę.',
+    unconfirmed: 'Brak potwierdzenia. Spróbuj ponownie; nic nie zarezerwujemy dwa razy.',
+    payments: 'Płatność kartą jest niedostępna. Spróbuj później.',
+  },
+  byCode: {
+    network: 'Brak połączenia. Sprawdź internet.',
+    'needs-https': 'Logowanie i rezerwacja wymagają adresu z https://.',
+    forbidden: 'Nie masz uprawnień.',
+    'not-found': 'To nie istnieje lub nie należy do Ciebie.',
+    'seats-unavailable': 'Część miejsc właśnie zajęto. Wybierz inne.',
+    'single-seat-gap': 'Zostałoby jedno wolne miejsce. Przesuń wybór o jedno.',
+    'companion-alone': 'Miejsce opiekuna wybierz razem z miejscem dla wózka obok.',
+    'seat-limit': 'Nie możesz zarezerwować więcej miejsc na ten seans.',
+    'category-not-offered': 'Nie ma tu biletów tego rodzaju. Wybierz inne.',
+    'category-limit': 'Za dużo biletów tego rodzaju. Wybierz inne.',
+    'address-limit': 'Za dużo rezerwacji z Twojej sieci na ten seans.',
+    'hold-limit': 'Za dużo nieopłaconych miejsc z Twojej sieci. Wybierz inne lub spróbuj później.',
+    'not-on-sale': 'Biletów na ten seans nie ma teraz w sprzedaży.',
+    'reservation-expired': 'Czas na płatność minął, miejsca zwolniono.',
+    'payment-under-way': 'Płatność w toku. Nie płać ponownie.',
+    'show-archived': 'Dane tego dawnego seansu są już niedostępne.',
+    'wrong-state': 'To już niemożliwe. Odśwież stronę.',
+    'too-many-attempts': 'Za dużo prób. Spróbuj za kilka minut.',
+    'too-many-messages': 'Za dużo wiadomości na ten adres lub numer. Spróbuj później.',
+  },
+};

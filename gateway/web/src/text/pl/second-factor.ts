@@ -1,0 +1,37 @@
+import type { secondFactor as en } from '../en/second-factor.ts';
+
+export const secondFactor: typeof en = {
+  title: 'Drugi składnik logowania',
+  appCode: 'Kod z aplikacji',
+  appCodeHint: 'Sześć cyfr dla Marquee z aplikacji uwierzytelniającej.',
+  recoveryCode: 'Kod zapasowy',
+  recoveryCodeHint: 'Każdy działa raz. Jeśli się skończyły, zwróć się do administratora.',
+  useRecoveryCode: 'Użyj kodu zapasowego',
+  useApp: 'Użyj aplikacji',
+  wrongCode: 'Kod jest błędny lub już użyty. Wpisz następny.',
+  back: 'Wstecz',
+  isOff: 'Chroń konto kodem z aplikacji w telefonie. Samo hasło nie wystarczy wtedy do logowania.',
+  setUp: 'Ustaw drugi składnik',
+  scan: 'Zeskanuj to aplikacją uwierzytelniającą i wpisz pokazany kod.',
+  qrCode: 'Kod QR dla aplikacji uwierzytelniającej',
+  orType: 'Albo wpisz w aplikacji ten klucz:',
+  turnOn: 'Włącz',
+  signsOut: 'Wylogujemy pozostałe urządzenia.',
+  cancel: 'Anuluj',
+  keepCodes:
+    'Przechowuj kody zapasowe bezpiecznie, poza telefonem. Każdy pozwala raz zalogować się bez aplikacji. Nie pokażemy ich ponownie.',
+  download: 'Pobierz',
+  fileName: 'marquee-kody-zapasowe.txt',
+  kept: 'Kody są zapisane',
+  isOn: 'Logowanie wymaga kodu z aplikacji.',
+  codesLeft: count => `Pozostałe kody zapasowe: ${count}.`,
+  renew: 'Nowe kody zapasowe',
+  renewHint: 'Obecne kody zapasowe przestaną działać.',
+  turnOff: 'Wyłącz',
+  turnOffHint: 'Do logowania znów wystarczy samo hasło.',
+  byCode: {
+    'no-second-factor': 'Drugi składnik jest już wyłączony. Odśwież stronę.',
+    'second-factor-exists': 'Drugi składnik jest już włączony. Odśwież stronę.',
+    'second-factor-not-begun': 'Klucz jest już nieważny. Anuluj i zacznij od nowa.',
+  },
+};

@@ -1,0 +1,38 @@
+import type { problems as en } from '../en/problems.ts';
+
+export const problems: typeof en = {
+  title: '操作失败',
+  notFoundTitle: '未找到',
+  noSuchPage: '页面不存在。',
+  signedOut: '请重新登录。',
+  busy: '暂不可用，请稍后重试。',
+  ours: '系统出错，请稍后重试。',
+  fields: '请检查标出的内容。',
+  byReason: {
+    crowded: '人数过多，请稍后重试。',
+    'show-paused': '本场暂停售票，请稍后重试。',
+    unconfirmed: '暂未确认，请重试，不会重复下单。',
+    payments: '银行卡付款暂不可用，请稍后重试。',
+  },
+  byCode: {
+    network: '无法连接，请检查网络。',
+    'needs-https': '请用 https:// 打开本页以登录或下单。',
+    forbidden: '账户无此权限。',
+    'not-found': '内容不存在或不属于您。',
+    'seats-unavailable': '部分座位刚被选走，请重选。',
+    'single-seat-gap': '请勿留下单个空位。',
+    'companion-alone': '陪同座位须与相邻轮椅位同选。',
+    'seat-limit': '本场选座已达上限。',
+    'category-not-offered': '此票种不可售，请重选。',
+    'category-limit': '此票种已达上限，请重选。',
+    'address-limit': '您的网络在本场选座已达上限。',
+    'hold-limit': '您的网络未付款座位过多，请重选或稍后重试。',
+    'not-on-sale': '本场暂不售票。',
+    'reservation-expired': '付款超时，座位已释放。',
+    'payment-under-way': '付款处理中，请勿重复付款。',
+    'show-archived': '场次已过期，不再保留详情。',
+    'wrong-state': '已无法操作，请刷新页面。',
+    'too-many-attempts': '尝试过多，请几分钟后重试。',
+    'too-many-messages': '发送次数过多，请稍后重试。',
+  },
+};
