@@ -1,9 +1,8 @@
-import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import type { Film } from '../../src/api/types.ts';
 import { businessDay } from '../../src/ui/business-day.ts';
-import { here, list, post, until } from './api.ts';
+import { list, post, until } from './api.ts';
 import { check } from './axe.ts';
 import { visitAs, workAt } from './browser.ts';
 import { now } from './clock.ts';
