@@ -199,7 +199,7 @@ mod tests {
     fn a_file_from_notepad_is_read_and_its_url_is_normalised() {
         let settings =
             Settings::parse("\u{feff}url = 'HTTPS://Kino-Köln.example:443/'\r\ndata_dir = 'd'\r\n").unwrap();
-        assert_eq!(settings.url, "https://xn--kino-kln-t4a.example");
+        assert_eq!(settings.url, "https://xn--kino-kln-s4a.example");
         assert!(settings.uses_acme());
         assert_eq!(settings.public_address().port(), 443);
         let behind_proxy = Settings { trusted_proxies: vec!["127.0.0.1".into()], ..settings };
