@@ -55,7 +55,8 @@ void test(`a cinema opens with the package (${kind}), loses its server, and rest
     await stopAll();
     rmSync(folder, { recursive: true, maxRetries: 10 });
   });
-  const [acme, stripe] = await Promise.all([startAuthority(folder), startStripe(), install()]);
+  await install();
+  const [acme, stripe] = [await startAuthority(folder), await startStripe()];
   const first = machine('first');
   const fromReadme = /marquee (init --url) https:/.exec(readFileSync(join(checkout, 'README.md'), 'utf8'))![1]!;
   const init = [...fromReadme.split(' '), url, '--listen', listen, ...acme, ...stripe.flags];
@@ -67,7 +68,7 @@ void test(`a cinema opens with the package (${kind}), loses its server, and rest
   Object.assign(process.env, { MARQUEE_WEB_URL: url, MARQUEE_ACCOUNTS: JSON.stringify([ADMIN]) });
   const { get, post, until } = await import('../api.ts');
   const { giveName, seat, visit } = await import('../browser.ts');
-  const { newShow } = await import('../fixtures.ts');
+  const { newCinema, newShow } = await import('../fixtures.ts');
 
   const owner = await visit(link, { ignoreHTTPSErrors: true });
   const fields = {
@@ -96,7 +97,8 @@ void test(`a cinema opens with the package (${kind}), loses its server, and rest
 
   const sold = [await get<Reservation>(`/v1${new URL(customer.url()).pathname}`)];
   await Promise.all([owner.close(), customer.close()]);
-  const large = await newShow({ grid: { rows: 40, seats: 50 } });
+  const cinema = await newCinema('Lighthouse', undefined, { time_zone: 'Europe/Dublin' });
+  const large = await newShow({ cinema, grid: { rows: 40, seats: 50 } });
   const sell = async (payment: object = { method: 'cash' }) => {
     const { id } = await post(`/v1/shows/${large}/reservations`, { best: { count: 1 }, guest: true });
     await post(`/v1/reservations/${id}/payments`, payment);
@@ -118,7 +120,7 @@ void test(`a cinema opens with the package (${kind}), loses its server, and rest
   const second = machine('second');
   const restore = ['restore', '../first/backup.age', '--key', '../key'];
   const report = await second.marquee(...restore);
-  assert.ok(report.includes(lost.payments[0]!.id), report);
+  assert.ok(report.includes(lost.payments[0]!), report);
   await assert.rejects(second.marquee(...restore), /--overwrite/);
   const restored = await second.serve();
   for (const before of acknowledged) {
