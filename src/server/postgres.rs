@@ -31,6 +31,7 @@ shared_buffers = 16MB
 max_connections = 60
 max_wal_size = 256MB
 max_logical_replication_workers = 0
+autovacuum_naptime = 5min
 jit = off
 timezone = UTC
 log_timezone = UTC

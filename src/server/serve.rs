@@ -46,6 +46,9 @@ pub enum Public {
 }
 
 pub async fn run(config: Option<&Path>, only_postgres: bool) -> anyhow::Result<()> {
+    // With huge pages, a few bytes in use keep 2 MiB resident.
+    #[cfg(target_os = "linux")]
+    let _ = rustix::thread::disable_transparent_huge_pages(true);
     let installation = Installation::open(config)?;
     installation.become_owner()?;
     let Installation { settings, folder, .. } = &installation;
