@@ -61,6 +61,9 @@ pub async fn run(config: Option<&Path>, only_postgres: bool) -> anyhow::Result<(
     disk::require_room(folder)?;
     let _lock = folder.lock()?;
     if !only_postgres {
+        if settings.tls.is_on() {
+            super::certificates::check_files(settings)?;
+        }
         drop(ports::bind(settings.public_address(), "listen").await?);
     }
     common::telemetry::start(settings.log_format);

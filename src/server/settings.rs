@@ -103,6 +103,12 @@ impl Settings {
             let before = text.bytes().take(error.span().map_or(0, |span| span.start));
             let (line, why) =
                 (1 + before.filter(|byte| *byte == b'\n').count(), error.message().replace('\n', ", "));
+            let rest = error.span().and_then(|span| text.get(span.start..)).unwrap_or_default();
+            let why = match rest.chars().next() {
+                Some('“' | '”' | '„' | '‘' | '’') => "replace the curly quotes with straight ones",
+                Some('\u{a0}') => "replace the no-break space with an ordinary one",
+                _ => why.as_str(),
+            };
             anyhow::anyhow!("line {line}: {why}; a setting has the form name = \"value\"")
         })?;
         let mut settings: Self = common::config::from_table(&table)?;
@@ -218,6 +224,8 @@ mod tests {
             ("log_format = 'xml'", "`log_format` must be one of: json, text"),
             ("stripe.key = 'hunter2'", "`stripe.key` is not a known setting"),
             ("postgres_url = hunter2", "line 2: "),
+            ("postgres_url = “hunter2”", "line 2: replace the curly quotes"),
+            ("postgres_url =\u{a0}'hunter2'", "line 2: replace the no-break space"),
         ] {
             let error = Settings::parse(&format!("data_dir = 'd'\n{line}")).err().unwrap().to_string();
             assert!(error.contains(expected) && !error.contains("hunter2"), "{line}: {error}");

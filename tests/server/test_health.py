@@ -56,6 +56,7 @@ class Health(InstallationTest):
         admin = self.api.as_admin()
         checks = by_topic(admin.get("/v1/health"))
         assert checks["database"].startswith("ok:")
+        assert checks["disk"].startswith("warning: Backups cannot be written")
         assert checks["backup"] == self.doctor()["backup"]
         self.stop(server)
 

@@ -37,6 +37,10 @@ pub fn reveal(key: &Identity) -> String {
 }
 
 pub fn read(file: &Path) -> anyhow::Result<Identity> {
+    ensure!(
+        file.exists() || !file.to_string_lossy().to_ascii_uppercase().contains(PREFIX),
+        "--key takes a file, not the key itself; save the key in one"
+    );
     let read = || {
         let mut bytes = Vec::new();
         std::fs::File::open(file)?.take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes)?;
@@ -72,5 +76,7 @@ mod tests {
         let error = |text: &str| parse(text.as_bytes()).err().unwrap().to_string();
         assert!(error(&key[..key.len() - 1]).contains("mistyped"));
         assert!(error("").contains("--print-key"));
+        let pasted = read(Path::new(&key)).err().unwrap().to_string();
+        assert!(pasted.contains("takes a file") && !pasted.contains(PREFIX));
     }
 }

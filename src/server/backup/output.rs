@@ -82,14 +82,21 @@ fn explained(error: io::Error) -> io::Error {
 /// A file or a pipe.
 pub struct Sparing(pub File);
 
-impl Write for Sparing {
-    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+impl Sparing {
+    pub fn require_room(&self) -> io::Result<()> {
         // Pipes and some network disks report no size.
         let is_full =
             |disk: rustix::fs::StatVfs| disk.f_blocks > 0 && disk.f_bavail * disk.f_frsize < RESERVE_BYTES;
         if rustix::fs::fstatvfs(&self.0).is_ok_and(is_full) && self.0.metadata()?.is_file() {
             return Err(io::Error::other(FULL));
         }
+        Ok(())
+    }
+}
+
+impl Write for Sparing {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.require_room()?;
         self.0.write(bytes).map_err(explained)
     }
 

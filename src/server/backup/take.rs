@@ -98,7 +98,10 @@ pub(super) async fn write(installation: &Installation, out: File) -> anyhow::Res
         [(Schema::Regional, urls.regional, regional_major), (Schema::Global, urls.global, global_major)];
     let write = move || {
         let settings = fs::read(&file).with_context(|| format!("cannot read {}", file.display()))?;
-        let mut writer = Writer::new(Sparing(out), &key, &manifest, &settings)?;
+        let out = Sparing(out);
+        // age would report a failure of its first write in Rust's debug notation.
+        out.require_room()?;
+        let mut writer = Writer::new(out, &key, &manifest, &settings)?;
         for name in FOLDERS {
             add_files(&mut writer, folder.root(), name.as_ref())?;
         }

@@ -53,7 +53,8 @@ pub fn states(installation: &Installation) -> Vec<State> {
 
 pub(super) fn check_files(settings: &Settings) -> anyhow::Result<()> {
     if settings.tls.is_on() {
-        load_certificate(&settings.tls).context("check `tls.cert_file` and `tls.key_file`")?;
+        load_certificate(&settings.tls)
+            .context("check `tls.cert_file` and `tls.key_file`, which Marquee's user must be able to read")?;
     }
     acme::Client::new(&settings.acme).map(drop)
 }

@@ -11,6 +11,7 @@ use global::health::HealthStatus::{self, Failed, Off, Warning};
 use global::health::{Health, HealthCheck, HealthTopic};
 use jiff::{SignedDuration, Timestamp};
 use regional::providers::{KeyCheck, Provider};
+use rustix::fs::Access;
 
 use super::rules::{self, Finding};
 use crate::server::backup::history::{History, installed_at};
@@ -127,6 +128,7 @@ impl Probes {
     async fn disks(&self) -> (Finding, bool) {
         let (data, backups) =
             (self.installation.folder.root().to_owned(), backup::directory(&self.installation));
+        let is_chosen = self.installation.settings.backup.dir.is_some();
         let measure = move || {
             let of = |folder: &std::path::Path| {
                 let disk = rustix::fs::statvfs(folder)?;
@@ -135,7 +137,11 @@ impl Probes {
             };
             let device = data.metadata()?.dev();
             let is_apart = backups.metadata().is_ok_and(|folder| folder.dev() != device);
-            anyhow::Ok((if is_apart { of(&data)?.and(of(&backups)?) } else { of(&data)? }, !is_apart))
+            let mut finding = if is_apart { of(&data)?.and(of(&backups)?) } else { of(&data)? };
+            if is_chosen && rustix::fs::access(backups.as_path(), Access::WRITE_OK).is_err() {
+                finding = rules::unusable_backup_dir(&backups).and(finding);
+            }
+            anyhow::Ok((finding, !is_apart))
         };
         in_time(async { tokio::task::spawn_blocking(measure).await? }).await.unwrap_or_else(|error| {
             let remedy = "Check that the disks of `data_dir` and `backup.dir` are mounted.";

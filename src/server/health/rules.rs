@@ -66,6 +66,13 @@ pub fn disk(folder: &Path, free_bytes: u64) -> Finding {
     }
 }
 
+/// Only a warning, because the nightly backup that fails causes the mail.
+pub fn unusable_backup_dir(dir: &Path) -> Finding {
+    let remedy = "Create the folder of `backup.dir` or mount its disk, and give it to the user that runs Marquee. Under systemd \
+                  it must be within `ReadWritePaths`.";
+    Finding::new(Warning, format!("Backups cannot be written to `{}`.", dir.display()), remedy)
+}
+
 /// `ahead`: of other clocks, by their names. A second factor's code lasts 30 seconds.
 pub fn clock(is_synchronized: Option<bool>, ahead: &[(&str, SignedDuration)]) -> Finding {
     let remedy = "Turn on time synchronization: `timedatectl set-ntp true`.";
@@ -201,6 +208,7 @@ mod tests {
             (free(2048), HealthStatus::Ok, "2.0 GiB"),
             (free(512), Warning, "512 MiB"),
             (free(9000).and(free(511)), Failed, "full: 511 MiB"),
+            (unusable_backup_dir(Path::new("/b")).and(free(9000)), Warning, "written to `/b`"),
             (ahead(29), HealthStatus::Ok, "synchronized"),
             (ahead(-600), Failed, "10 minutes behind that of Stripe"),
             (clock(Some(false), &[]), Warning, "drift"),
