@@ -31,13 +31,25 @@ const BACKOFF: Backoff = Backoff::new(Duration::from_millis(150), Duration::from
 
 /// A call to the leader of a journal. Each implementation needs a [`route`] in the description of its feature. Processes of two releases
 /// exchange its JSON.
-#[tonic::async_trait]
 pub trait Call: Serialize + DeserializeOwned + Send + Sync {
     const NAME: &'static str;
     type Reply: Serialize + DeserializeOwned + Send;
 
     /// Executes the call in this process.
-    async fn run(&self, app: &App, journal: ShowId) -> Result<Self::Reply, LeaderError>;
+    fn run(
+        &self,
+        app: &App,
+        journal: ShowId,
+    ) -> impl Future<Output = Result<Self::Reply, LeaderError>> + Send;
+}
+
+/// Boxed, because calls make further calls.
+fn run<'a, C: Call>(
+    call: &'a C,
+    app: &'a App,
+    journal: ShowId,
+) -> BoxFuture<'a, Result<C::Reply, LeaderError>> {
+    Box::pin(call.run(app, journal))
 }
 
 /// A [`Problem`] on its way between two processes.
@@ -105,7 +117,7 @@ impl Handler for App {
 
 async fn answer<C: Call>(app: &App, body: Value) -> Result<Bytes, Status> {
     let Envelope::<C> { journal, call, .. } = decode(body)?;
-    encode(&call.run(app, journal).await)
+    encode(&run(&call, app, journal).await)
 }
 
 pub fn decode<T: DeserializeOwned>(body: Value) -> Result<T, Status> {
@@ -189,7 +201,7 @@ async fn send<C: Call>(
             Err(error) => tracing::debug!(%journal, %owner, %error, "cannot reach a process"),
         }
     }
-    if owner == app.region() { call.run(app, journal).await } else { Err(LeaderError::OutcomeUnknown) }
+    if owner == app.region() { run(call, app, journal).await } else { Err(LeaderError::OutcomeUnknown) }
 }
 
 #[cfg(test)]

@@ -2,10 +2,10 @@
 //!
 //! Invariant: the JSON of a kind is a stored format. A field keeps its name and meaning, and a new one has a default.
 
-use anyhow::{Context, bail};
+use anyhow::{Context, anyhow, bail};
 use common::{CinemaId, RegionName, ShowId};
 use deadpool_postgres::Transaction;
-use futures::future::BoxFuture;
+use futures::future::{BoxFuture, FutureExt};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use show::records::Record as Stored;
@@ -62,7 +62,6 @@ pub struct Tables<'a> {
 }
 
 /// A fact about a cinema or a region. The latest record of a key counts.
-#[tonic::async_trait]
 pub trait Record: Serialize + DeserializeOwned + Send + Sync + 'static {
     const KIND: &'static str;
     const IS_OF_REGION: bool = false;
@@ -70,17 +69,17 @@ pub trait Record: Serialize + DeserializeOwned + Send + Sync + 'static {
     fn key(&self, owner: &Owner) -> String;
 
     /// Inserts or replaces the row. Adoption writes rows over themselves.
-    async fn write(&self, tables: &Tables<'_>) -> anyhow::Result<()>;
+    fn write(&self, tables: &Tables<'_>) -> impl Future<Output = anyhow::Result<()>> + Send;
 
-    async fn delete(_tables: &Tables<'_>, key: &str) -> anyhow::Result<()> {
-        bail!("the {} {key} cannot be deleted", Self::KIND)
+    fn delete(_tables: &Tables<'_>, key: &str) -> impl Future<Output = anyhow::Result<()>> + Send {
+        std::future::ready(Err(anyhow!("the {} {key} cannot be deleted", Self::KIND)))
     }
 
     /// Deletes the owner's rows, before its journal is projected again from the first entry.
-    async fn clear(tables: &Tables<'_>) -> anyhow::Result<()>;
+    fn clear(tables: &Tables<'_>) -> impl Future<Output = anyhow::Result<()>> + Send;
 
     /// The rows that the owner has in its home region, for adoption, in an order in which they can be written.
-    async fn existing(app: &App, owner: &Owner) -> anyhow::Result<Vec<Self>>;
+    fn existing(app: &App, owner: &Owner) -> impl Future<Output = anyhow::Result<Vec<Self>>> + Send;
 }
 
 /// A kind of record without its type, for the description of a feature.
@@ -98,7 +97,7 @@ pub const fn kind<R: Record>() -> Kind {
         name: R::KIND,
         is_of_region: R::IS_OF_REGION,
         apply: |tables, stored| Box::pin(apply::<R>(tables, stored)),
-        clear: |tables| R::clear(tables),
+        clear: |tables| Box::pin(R::clear(tables)),
         existing: |app, owner| Box::pin(existing::<R>(app, owner)),
     }
 }
@@ -119,12 +118,12 @@ pub fn encode<R: Record>(record: &R, owner: &Owner) -> serde_json::Result<Stored
 
 async fn apply<R: Record>(tables: &Tables<'_>, stored: &Stored) -> anyhow::Result<()> {
     if stored.value.is_null() {
-        return R::delete(tables, &stored.key).await;
+        return R::delete(tables, &stored.key).boxed().await;
     }
     let record = R::deserialize(&stored.value).with_context(|| format!("the {} {}", R::KIND, stored.key))?;
-    record.write(tables).await
+    record.write(tables).boxed().await
 }
 
 async fn existing<R: Record>(app: &App, owner: &Owner) -> anyhow::Result<Vec<Stored>> {
-    R::existing(app, owner).await?.into_iter().map(|record| Ok(encode(&record, owner)?)).collect()
+    R::existing(app, owner).boxed().await?.into_iter().map(|record| Ok(encode(&record, owner)?)).collect()
 }

@@ -26,7 +26,6 @@ pub struct Executed {
     pub basket: Option<Basket>,
 }
 
-#[tonic::async_trait]
 impl Call for Execute {
     const NAME: &'static str = "basket-step";
     type Reply = Executed;

@@ -128,7 +128,6 @@ pub struct Found {
     pub sold_out: BTreeSet<String>,
 }
 
-#[tonic::async_trait]
 impl Call for DayCall {
     const NAME: &'static str = "day";
     type Reply = Found;

@@ -34,7 +34,6 @@ pub(super) struct BasketQuery {
 #[derive(Serialize, Deserialize)]
 pub struct FindSeller(CinemaId, ReservationId);
 
-#[tonic::async_trait]
 impl Call for FindSeller {
     const NAME: &'static str = "basket-of-reservation";
     type Reply = Option<BasketId>;

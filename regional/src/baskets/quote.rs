@@ -87,7 +87,6 @@ pub struct Appraise {
 
 type Appraised = Result<(Appraisal, PartHeading), Box<Failure>>;
 
-#[tonic::async_trait]
 impl Call for Appraise {
     const NAME: &'static str = "basket-appraisal";
     type Reply = Appraised;

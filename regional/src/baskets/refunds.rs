@@ -153,7 +153,6 @@ pub enum TakenBack {
     Refused(Failure),
 }
 
-#[tonic::async_trait]
 impl Call for TakeBack {
     const NAME: &'static str = "basket-refund";
     type Reply = TakenBack;

@@ -181,7 +181,6 @@ pub struct SoldPart {
     sale: Breakdown,
 }
 
-#[tonic::async_trait]
 impl Call for ReadPart {
     const NAME: &'static str = "basket-part";
     type Reply = SoldPart;

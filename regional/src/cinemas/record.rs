@@ -56,7 +56,6 @@ WITH cinema AS (
 INSERT INTO cinema_companies (cinema_id, company_id) SELECT $1, $11::uuid WHERE $11::uuid IS NOT NULL
     ON CONFLICT (cinema_id) DO UPDATE SET company_id = $11";
 
-#[tonic::async_trait]
 impl Record for CinemaRecord {
     const KIND: &'static str = "cinema";
 

@@ -96,7 +96,6 @@ pub(super) async fn with_secret(
     Ok(select(app, "device->>'digest' = $1", &digest(secret)).await?.pop())
 }
 
-#[tonic::async_trait]
 impl Record for DeviceRecord {
     const KIND: &'static str = "device";
 

@@ -93,7 +93,6 @@ pub(super) async fn get(app: &App, cinema: CinemaId, user: UserId) -> Result<Opt
     Ok(of_cinema(app, cinema, Some(user)).await?.pop())
 }
 
-#[tonic::async_trait]
 impl Record for PinRecord {
     const KIND: &'static str = "pin";
 

@@ -81,7 +81,6 @@ impl ScanInCinema {
     }
 }
 
-#[tonic::async_trait]
 impl Call for ScanInCinema {
     const NAME: &'static str = "door.scan";
     type Reply = Result<Recorded, Refused>;

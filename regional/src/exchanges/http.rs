@@ -225,7 +225,6 @@ impl StartExchange {
     }
 }
 
-#[tonic::async_trait]
 impl Call for StartExchange {
     const NAME: &'static str = "exchange.start";
     type Reply = Result<Started, Refused>;

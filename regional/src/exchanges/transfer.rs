@@ -80,7 +80,6 @@ async fn put_back(app: &App, handle: &ShowHandle, refund: RefundId) -> Result<Re
     }
 }
 
-#[tonic::async_trait]
 impl Call for Take {
     const NAME: &'static str = "exchange.take";
     /// Whether the old tickets are canceled and their value is transferred.
@@ -93,7 +92,6 @@ impl Call for Take {
     }
 }
 
-#[tonic::async_trait]
 impl Call for PutBack {
     const NAME: &'static str = "exchange.put_back";
     /// Whether the refunds of the old payments are committed.

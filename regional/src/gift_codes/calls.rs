@@ -52,7 +52,6 @@ pub struct BookReply {
     pub unmarked_cards: Vec<u32>,
 }
 
-#[tonic::async_trait]
 impl Call for BookCall {
     const NAME: &'static str = "book";
     type Reply = BookReply;

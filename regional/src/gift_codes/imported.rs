@@ -86,7 +86,6 @@ pub(super) struct ImportedReply {
     compared: Vec<CardImport>,
 }
 
-#[tonic::async_trait]
 impl Call for ImportedCall {
     const NAME: &'static str = "imported-cards";
     type Reply = ImportedReply;

@@ -20,7 +20,6 @@ pub struct FoundOrder {
     pub has_dispute: bool,
 }
 
-#[tonic::async_trait]
 impl Call for FindOrder {
     const NAME: &'static str = "gift-order";
     type Reply = Option<FoundOrder>;

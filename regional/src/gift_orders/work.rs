@@ -30,7 +30,6 @@ pub struct Execute {
     pub key: Option<Key>,
 }
 
-#[tonic::async_trait]
 impl Call for Execute {
     const NAME: &'static str = "gift-order-step";
     /// The reservation that the command, or the first use of its key, has made or changed.

@@ -49,7 +49,6 @@ WITH hall AS (
 INSERT INTO hall_settings (hall_id, settings) SELECT $1, $5::jsonb WHERE $5::jsonb IS NOT NULL
     ON CONFLICT (hall_id) DO UPDATE SET settings = $5";
 
-#[tonic::async_trait]
 impl Record for HallRecord {
     const KIND: &'static str = "hall";
 
@@ -90,7 +89,6 @@ impl Record for HallRecord {
     }
 }
 
-#[tonic::async_trait]
 impl Record for LayoutRecord {
     const KIND: &'static str = "layout";
 

@@ -101,7 +101,6 @@ pub(super) struct Placed {
     has_unknown_category: bool,
 }
 
-#[tonic::async_trait]
 impl Call for TicketsCall {
     const NAME: &'static str = "import-tickets";
     type Reply = Vec<Placed>;

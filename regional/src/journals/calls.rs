@@ -11,7 +11,6 @@ use crate::forward::Call;
 #[derive(Serialize, Deserialize)]
 pub(super) struct ReadRevision;
 
-#[tonic::async_trait]
 impl Call for ReadRevision {
     const NAME: &'static str = "records.revision";
     type Reply = Revision;
@@ -24,7 +23,6 @@ impl Call for ReadRevision {
 #[derive(Serialize, Deserialize)]
 pub(super) struct StoreRecords(pub Store);
 
-#[tonic::async_trait]
 impl Call for StoreRecords {
     const NAME: &'static str = "records.store";
     type Reply = (StoreOutcome, Revision);

@@ -44,7 +44,6 @@ async fn execute(
     Ok(())
 }
 
-#[tonic::async_trait]
 impl Record for PosterRecord {
     const KIND: &'static str = "poster";
     const IS_OF_REGION: bool = true;

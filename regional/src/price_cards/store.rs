@@ -28,7 +28,6 @@ pub async fn get(client: &impl GenericClient, cinema: CinemaId) -> anyhow::Resul
     }))
 }
 
-#[tonic::async_trait]
 impl Record for PriceCard {
     const KIND: &'static str = "price_card";
 

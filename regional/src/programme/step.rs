@@ -57,7 +57,6 @@ pub(super) enum Progress {
     Refused(Objection),
 }
 
-#[tonic::async_trait]
 impl Call for Step {
     const NAME: &'static str = "programme.step";
     type Reply = Progress;
@@ -153,7 +152,6 @@ impl Step {
 #[derive(Serialize, Deserialize)]
 pub(super) struct Exists;
 
-#[tonic::async_trait]
 impl Call for Exists {
     const NAME: &'static str = "programme.exists";
     type Reply = ();

@@ -135,7 +135,6 @@ async fn next_batch(app: &App, below: Uuid) -> anyhow::Result<Vec<ShowId>> {
 #[derive(Serialize, Deserialize)]
 struct Lead;
 
-#[tonic::async_trait]
 impl Call for Lead {
     const NAME: &'static str = "rebuild.lead";
     type Reply = ();

@@ -19,7 +19,6 @@ pub(super) struct Restore {
     at: Timestamp,
 }
 
-#[tonic::async_trait]
 impl Record for Restore {
     const KIND: &'static str = "restore";
 

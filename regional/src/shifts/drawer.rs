@@ -64,7 +64,6 @@ impl Drawer {
     }
 }
 
-#[tonic::async_trait]
 impl Record for Drawer {
     const KIND: &'static str = "drawer";
 

@@ -26,7 +26,6 @@ pub(super) struct TillRecord {
     pub cash: CashMode,
 }
 
-#[tonic::async_trait]
 impl Record for TillRecord {
     const KIND: &'static str = "till";
 
@@ -105,7 +104,6 @@ VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)
                                    rounding = $11
  WHERE shifts.closed_at IS NULL";
 
-#[tonic::async_trait]
 impl Record for ShiftRecord {
     const KIND: &'static str = "shift";
 

@@ -163,7 +163,6 @@ pub(super) async fn rebuild(app: &App, incarnation: i64) -> anyhow::Result<()> {
 #[derive(Serialize, Deserialize)]
 pub(super) struct Lead;
 
-#[tonic::async_trait]
 impl Call for Lead {
     const NAME: &'static str = "hall_bookings.lead";
     type Reply = ();

@@ -158,7 +158,6 @@ pub async fn find(
     Ok(of_cinema(app, cinema).await?.into_iter().find(|schedule| schedule.id == id))
 }
 
-#[tonic::async_trait]
 impl Record for ScheduleRecord {
     const KIND: &'static str = "return_schedule";
 
