@@ -36,14 +36,19 @@ async def test(runner: Runner, *, lint: bool, long: bool) -> None:
     building = asyncio.ensure_future(suite.build(runner, "build: program", suite.PLATFORM_TARGETS, workspace, lint=lint))
     await together(installing, building)
     variables, first = suite.variables(installing.result(), long=long), building.result()
+    built = asyncio.Event()
 
     async def all_other_work() -> None:
-        programs = await suite.build(runner, "build: other tests", suite.ALL_TARGETS, workspace, lint=lint, low_priority=True)
+        try:
+            programs = await suite.build(runner, "build: other tests", suite.ALL_TARGETS, workspace, lint=lint, low_priority=True)
+        finally:
+            built.set()
         jobs = suite.jobs([program for program in programs if program not in first], variables)
         lints = [linter.job for linter in linters.linters(new_files)] if lint else []
         await together(runner.run_all([*jobs, suite.PAGES, suite.SCRIPTS]), run_linters(runner, lints))
 
-    await together(runner.run_all(suite.jobs(first, variables)), all_other_work())
+    # Without a core of its own, the build would end after the platforms, with one crate on one core.
+    await together(runner.run_beside(suite.jobs(first, variables), built), all_other_work())
 
 
 async def test_with_cargo(runner: Runner, arguments: Sequence[str]) -> None:

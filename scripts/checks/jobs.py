@@ -87,6 +87,17 @@ class Runner:
         """Starts each job, in this order, as soon as there is room for it."""
         await asyncio.gather(*(self._run_in_turn(job) for job in jobs))
 
+    async def run_beside(self, jobs: Sequence[Job], other_work: asyncio.Event) -> None:
+        """As `run_all`, but jobs with one core leave another one free until `other_work` is set."""
+
+        async def spare() -> None:
+            taken = await self._with_deadlines.take(1)
+            await other_work.wait()
+            self._with_deadlines.give_back(taken)
+
+        wide = [self._run_in_turn(job) for job in jobs if job.cores > 1]
+        await asyncio.gather(*wide, spare(), *(self._run_in_turn(job) for job in jobs if job.cores <= 1))
+
     async def require(self, job: Job, *, low_priority: bool = False) -> str:
         """Runs a job at once and returns its output. Raises `Stop` if it fails."""
         result = await self._run(job, low_priority=low_priority)

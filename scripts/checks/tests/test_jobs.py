@@ -52,6 +52,20 @@ class Order(unittest.IsolatedAsyncioTestCase):
                 await runner.require(Job("build", ["false"]))
             self.assertFalse(runner.report())
 
+    async def test_jobs_end_while_a_core_is_kept_for_other_work(self):
+        with tempfile.TemporaryDirectory() as logs, contextlib.redirect_stdout(io.StringIO()):
+            runner, built = Runner(Path(logs), skips_fail=False, limit_secs=None), asyncio.Event()
+            jobs = [Job("small", ["true"], cores=1), Job("wide", ["true"], cores=1000)]
+            running = asyncio.ensure_future(runner.run_beside(jobs, built))
+            for _ in range(6000):
+                if len(runner.results) == len(jobs):
+                    break
+                await asyncio.sleep(0.01)
+            self.assertEqual([result.name for result in runner.results], ["wide", "small"])
+            self.assertFalse(running.done())
+            built.set()
+            await running
+
     async def test_a_small_job_does_not_overtake_a_large_one(self):
         cores, order = Cores(2), []
 
