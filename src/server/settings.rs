@@ -97,7 +97,7 @@ impl Default for Settings {
 
 impl Settings {
     pub fn parse(text: &str) -> anyhow::Result<Self> {
-        let text = text.trim_start_matches('\u{feff}');
+        let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
         // The parser's own message quotes the line, which may contain a secret.
         let table: toml::Table = text.parse().map_err(|error: toml::de::Error| {
             let before = text.bytes().take(error.span().map_or(0, |span| span.start));
@@ -223,6 +223,7 @@ mod tests {
             ("listen = '443'", "`listen` must be an address"),
             ("log_format = 'xml'", "`log_format` must be one of: json, text"),
             ("stripe.key = 'hunter2'", "`stripe.key` is not a known setting"),
+            ("region = 'eu'\rpostgres_url = hunter2", "line 3: "),
             ("postgres_url = hunter2", "line 2: "),
             ("postgres_url = “hunter2”", "line 2: replace the curly quotes"),
             ("postgres_url =\u{a0}'hunter2'", "line 2: replace the no-break space"),

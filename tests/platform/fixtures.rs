@@ -65,7 +65,11 @@ pub async fn new_show(world: &World, region: &str, rows: u32, seats: u32) -> Sho
 }
 
 pub async fn new_show_of(world: &World, region: &str, rows: u32, seats: u32, limit: u32) -> Show {
-    let manager = world.staff("manager", Some(region)).await;
+    // Only the demo has managers.
+    let manager = match world.run().accounts.iter().find(|account| account.role == "manager") {
+        Some(_) => world.staff("manager", Some(region)).await,
+        None => world.staff("admin", None).await,
+    };
     let movie = text(&any_movie(world, region).await, "id");
     let cinema = new_cinema(&manager, region, &world.unique_name("Cinema ")).await;
     let hall = new_hall(&manager, &cinema, rows, seats).await;
