@@ -33,10 +33,8 @@ pub async fn finish(tests: &mut Command, limit: Duration) {
         step("SKIPPED: CHROMIUM is not set");
         return;
     }
-    let tests = tests.stdin(Stdio::null()).kill_on_drop(true).output();
-    let output = tokio::time::timeout(limit, tests).await.expect("the tests end in time").unwrap();
-    let report = String::from_utf8_lossy(&output.stdout);
-    let errors = String::from_utf8_lossy(&output.stderr);
-    step(&format!("{report}\n{errors}"));
-    assert!(output.status.success(), "browser tests failed");
+    // Their report goes straight to the log, so that it is there also if they hang.
+    let tests = tests.stdin(Stdio::null()).kill_on_drop(true).status();
+    let status = tokio::time::timeout(limit, tests).await.expect("the tests end in time").unwrap();
+    assert!(status.success(), "browser tests failed");
 }

@@ -130,8 +130,11 @@ async fn page(visit: Visit, pattern: MatchedPath, uri: Uri, headers: HeaderMap) 
             .respond(&headers, HeaderValue::from_static(cache_control));
     };
     let id = render::subject(pattern, address, &uri);
-    let render = render::page(&visit, (pattern, address), &id, (template, not_found));
-    pages.cache.get_or_render(visit.key(pattern, &id, file), render).await.respond(&headers, cache_control)
+    let came_from = render::came_from(&visit, pattern, &uri);
+    let key =
+        visit.key(pattern, &came_from.map_or_else(|| id.clone(), |cinema| format!("{cinema}/{id}")), file);
+    let render = render::page(&visit, (pattern, address), (&id, came_from), (template, not_found));
+    pages.cache.get_or_render(key, render).await.respond(&headers, cache_control)
 }
 
 async fn manifest(visit: Visit, uri: Uri, headers: HeaderMap) -> Result<Response, Problem> {

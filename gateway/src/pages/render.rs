@@ -44,11 +44,18 @@ pub fn subject(pattern: &str, address: &Address, uri: &Uri) -> String {
     }
 }
 
+/// The cinema whose look a film's page keeps on a shared host.
+pub fn came_from(visit: &Visit, pattern: &str, uri: &Uri) -> Option<CinemaId> {
+    let cinema = links::parameter(uri, &["cinema"])?.parse().ok()?;
+    (pattern == "/films/{id}" && visit.host().is_none() && visit.brands.of_cinema(cinema).is_some())
+        .then_some(cinema)
+}
+
 /// `not_found` takes the place of a page about another company than the host's.
 pub async fn page(
     visit: &Visit,
     (pattern, address): (&str, &Address),
-    id: &str,
+    (id, came_from): (&str, Option<CinemaId>),
     (template, not_found): (&Template, &Template),
 ) -> Page {
     let (brands, host) = (&visit.brands, visit.host().map(|listed| &listed.brand));
@@ -59,7 +66,7 @@ pub async fn page(
     } else if general.is_none() && !brands.all.is_empty() && id.parse().is_ok_and(ShowId::is_show) {
         visit.api.get::<ShowPlace>(&format!("/v1/shows/{id}")).await.map(|show| show.cinema_id)
     } else {
-        brands.cinema_in(id)
+        came_from.or_else(|| brands.cinema_in(id))
     };
     let owner =
         cinema.and_then(|cinema| brands.of_cinema(cinema)).or_else(|| brands.of_company(id.parse().ok()?));

@@ -77,6 +77,8 @@ async fn a_page_has_the_brand_of_its_host_or_else_of_its_subject() {
         ("lux.example", "/staff".into(), 200, ""),
         ("eu.example", format!("/cinemas/old-name-{rex}"), 200, "Rex"),
         ("lux.example", format!("/cinemas/{rex}"), 404, "Lux"),
+        ("eu.example", format!("/films/mov_1?cinema={rex}"), 200, "Rex"),
+        ("eu.example", "/films/mov_1".into(), 200, ""),
         ("eu.example", format!("/shows/{show}"), 200, "Lux"),
         ("eu.example", format!("/sign-in?next=%2Fshows%2F{show}"), 200, "Lux"),
         ("eu.example", format!("/account/tickets?reservation={}", order(show)), 200, "Lux"),

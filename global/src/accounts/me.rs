@@ -10,7 +10,7 @@ use http::StatusCode;
 use serde::Deserialize;
 use serde_json::json;
 
-use super::{User, auth, commit_rights_change, confirm, rules, store, token};
+use super::{User, auth, commit_rights_change, confirm, guests, rules, store, token};
 use crate::app::App;
 use crate::audit;
 use crate::client::Client;
@@ -211,6 +211,7 @@ pub async fn update(
     let after = store::find(&tx, id).await?.ok_or_else(account_deleted)?.user;
     if before.email.as_deref() != Some(&email) {
         message_limits::require(&app, &tx, Channel::VerifyMail, &email, id, &client).await?;
+        guests::change_contact(&tx, &app.sealing, id, &email).await?;
         outbox::enqueue(&tx, Kind::Verify, Some(id), &email).await?;
         // The old address is notified, so that an account cannot be taken over unnoticed. One that was never
         // verified may belong to a stranger.

@@ -295,6 +295,24 @@ async fn staff_correct_a_mistyped_address_and_links_to_the_old_one_stop_working(
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_guest_who_corrects_the_address_after_paying_gets_the_tickets_there() {
+    let stage = stage().await;
+    let (s, mistyped) = (&stage.service, "ann@marquee.exmaple");
+    let (session, user) = stage.guest(mistyped).await;
+    stage.token_of_an_order_mail(&user, mistyped).await;
+    s.patch("/v1/me", &session, json!({"email": EMAIL})).await.expect(200);
+    s.post("/v1/auth/guest/links", "", json!({"email": EMAIL})).await.expect(202);
+
+    let sent =
+        || to(&mails(stage.folder.path()), EMAIL, "The links to your tickets").pop().map(|mail| plain(mail));
+    eventually("a mail with links", async || sent().is_some()).await;
+    let mail = sent().unwrap();
+    let link = mail.lines().find_map(|line| Some(line.split_once("?token=")?.1)).unwrap();
+    let token = stage.open_link(link).await.expect(200).text("access_token");
+    assert_eq!(stage.claims(&token).await["sub"], user);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_guest_who_lost_the_mails_gets_new_links() {
     let stage = stage().await;
     let s = &stage.service;

@@ -24,7 +24,7 @@ use deadpool_postgres::Transaction;
 use http::{HeaderValue, header};
 use serde::Deserialize;
 
-pub use store::erase_unused;
+pub use store::{change_contact, erase_unused};
 
 use super::email::bad_token;
 use super::sessions::{self, RefreshToken};

@@ -81,6 +81,18 @@ pub async fn insert(
     Ok(())
 }
 
+/// Lets [`with_tickets`] find a guest by a corrected address. Does nothing for other accounts.
+pub async fn change_contact(
+    db: &impl GenericClient,
+    key: &SealingKey,
+    id: UserId,
+    email: &str,
+) -> Result<()> {
+    let sql = "UPDATE guests SET contact = $2 WHERE user_id = $1";
+    db::run(db, sql, &[&id.0, &contact(key, email).as_slice()]).await?;
+    Ok(())
+}
+
 /// Records that a region opened the guest's session.
 pub async fn record_region(
     db: &impl GenericClient,

@@ -11,6 +11,7 @@ import { signInAddress } from '../../ui/frame.tsx';
 import { useSubmit } from '../../ui/hooks.ts';
 import { EmailField, NameField } from '../../ui/person-fields.tsx';
 import { ProblemNote } from '../../ui/problem.tsx';
+import { TypoHint } from '../address/typo-hint.tsx';
 import { setUnconfirmedWish, unconfirmedWish } from './unconfirmed.ts';
 
 const CHECK_MS = 5000;
@@ -93,6 +94,7 @@ export function Join({ show, onEntry }: { show: Show; onEntry: (entry: WaitingEn
         <>
           <NameField value={name} onText={setName} problem={problem} />
           <EmailField value={email} onText={setEmail} problem={problem} hint={text.emailHint} />
+          <TypoHint email={email} onTake={setEmail} />
         </>
       )}
       {reason in text.reasons ? (

@@ -15,7 +15,7 @@ export const showFacts: typeof en = {
     parent_baby: 'Z niemowlęciem',
     premiere: 'Premiera',
   },
-  subtitles: language => `Napisy: ${language}`,
+  subtitles: language => `napisy: ${language}`,
   age: from => `Od ${from} lat`,
   accompanied: from => (from ? `, z dorosłym od ${from}` : ', młodsi z dorosłym'),
   advertising: minutes => `Film po ${minutes} min`,
