@@ -13,7 +13,7 @@ pub async fn walk() {
     }
     let kinds: &[&str] = if is_long() { &["tar", "deb", "cargo"] } else { &["tar"] };
     for kind in kinds {
-        let ports = [(); 5].map(|()| loopback::unused_address().unwrap().port().to_string());
+        let ports = [(); 4].map(|()| loopback::unused_address().unwrap().port().to_string());
         let mut tests = Command::new(browser::SCRIPT);
         tests.arg("tests/browser/package/one-server.test.ts");
         tests.env("E2E_PACKAGE", kind).env("E2E_PORTS", ports.join(",")).env("E2E_PROGRAM", program());

@@ -2,8 +2,8 @@
 //! they measure the memory and the metrics of a whole process.
 #![allow(clippy::unwrap_used, reason = "a test may fail by panicking")]
 
-mod connecting;
 mod brands;
+mod connecting;
 mod edge;
 mod encryption;
 mod fairness;

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import { randomUUID } from 'node:crypto';
+import { type JsonWebKey, randomUUID, verify } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
 import type { Show } from '../../src/api/types.ts';
-import { here, post, put, until } from './api.ts';
+import { get, here, post, put, until } from './api.ts';
 import { check } from './axe.ts';
 import { giveName, seat, visit } from './browser.ts';
 import { now } from './clock.ts';
@@ -19,6 +19,21 @@ const skip = skipUnless(
 
 function assertHas(text: string, facts: string[]): void {
   for (const fact of facts) assert.ok(text.replace(/\s+/g, ' ').includes(fact), `${fact} in ${text}`);
+}
+
+/** What each code says, if the published key that it names has signed it. Any replica of a show may sign for a mail. */
+async function signed(codes: string[]): Promise<string[]> {
+  const { keys } = await get<{ keys: JsonWebKey[] }>('/v1/tickets/keys');
+  return codes.map(code => {
+    const bytes = Buffer.from(
+      code.slice(2).replace(/./g, digit => 'BCDEFGHIJKLNRTUV'.indexOf(digit).toString(16)),
+      'hex',
+    );
+    const key = keys.find(({ x }) => Buffer.from(x!, 'base64url').readUInt16BE() === bytes.readUInt16BE())!;
+    const message = Buffer.concat([Buffer.from(`marquee-code:${code.slice(0, 2)}`), bytes.subarray(0, -64)]);
+    assert.ok(verify(null, message, { key, format: 'jwk' }, bytes.subarray(-64)), code);
+    return code.slice(0, 2) + bytes.subarray(2, -64).toString('hex');
+  });
 }
 
 test('page, mail and PDF have one code, the same facts and the brand, whose texts stay text', { skip }, async () => {
@@ -58,7 +73,8 @@ test('page, mail and PDF have one code, the same facts and the brand, whose text
     mail.types.map(type => type.split('/')[1]).join(' '),
     'mixed alternative plain related html jpeg jpeg png pdf calendar',
   );
-  assert.deepEqual([mail.from, mail.reply_to, mail.codes], [[[name, shop.sender]], shop.reply_to, codes]);
+  assert.deepEqual([mail.from, mail.reply_to], [[[name, shop.sender]], shop.reply_to]);
+  assert.deepEqual(await signed(mail.codes), await signed(codes));
   assertHas(mail.text, [...facts, name, 'Seats: A1 A2', '$29.50']);
   const { uid, summary, location, dtstart, dtend } = mail.calendar;
   assert.deepEqual(
@@ -71,7 +87,7 @@ test('page, mail and PDF have one code, the same facts and the brand, whose text
     return readFileSync(await file.path());
   };
   for (const [ticket, receipt] of [mail.pdf, read('pdf', await download('PDF with receipt'))]) {
-    assert.deepEqual([ticket!.codes, ticket!.pictures], [codes, 2]);
+    assert.deepEqual([await signed(ticket!.codes), ticket!.pictures], [await signed(codes), 2]);
     assertHas(ticket!.text, [...facts.slice(1), name, host]);
     assertHas(receipt!.text, [title, '2 × Adult $25.00', 'Total $29.50', 'Tax 7 % $0.29']);
   }
@@ -94,5 +110,5 @@ test('page, mail and PDF have one code, the same facts and the brand, whose text
   assertHas(await page.locator('body').innerText(), [...facts, name]);
   const links = await page.locator('a').evaluateAll(all => all.map(link => (link as HTMLAnchorElement).hostname));
   assert.deepEqual(links, [host, host], 'the booking and the terms');
-  assert.deepEqual(read('picture', await page.screenshot({ fullPage: true })), codes);
+  assert.deepEqual(read('picture', await page.screenshot({ fullPage: true })), mail.codes);
 });

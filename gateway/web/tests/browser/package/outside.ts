@@ -1,6 +1,8 @@
 // The third parties of an installation, on loopback: a certificate authority and Stripe.
 
+import { createSocket } from 'node:dgram';
 import dns from 'node:dns';
+import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setDefaultCACertificates } from 'node:tls';
@@ -8,7 +10,7 @@ import { setDefaultCACertificates } from 'node:tls';
 import { eventually, run, start } from './processes.ts';
 
 export const checkout = join(import.meta.dirname, '../../../../..');
-const [port, acme, management, names, nameControl] = process.env.E2E_PORTS!.split(',');
+const [port, acme, management, nameControl] = process.env.E2E_PORTS!.split(',');
 export const listen = `127.0.0.1:${port}`;
 export const url = `https://tickets.localhost:${port}`;
 
@@ -17,6 +19,17 @@ const { lookup } = dns;
 Object.assign(dns, {
   lookup: (_: string, ...rest: unknown[]) => void Reflect.apply(lookup, dns, ['127.0.0.1', ...rest]),
 });
+
+/** The caller keeps those of `E2E_PORTS` bound for UDP. */
+async function unusedUdpPort(): Promise<number> {
+  const socket = createSocket('udp4');
+  const listening = once(socket, 'listening');
+  socket.bind(0, '127.0.0.1');
+  await listening;
+  const unused = socket.address().port;
+  await once(socket.close(), 'close');
+  return unused;
+}
 
 /** Starts pebble, which really validates challenges, and makes this process trust its root alone. Returns flags of `init`. */
 export async function startAuthority(folder: string): Promise<string[]> {
@@ -31,6 +44,7 @@ export async function startAuthority(folder: string): Promise<string[]> {
   await run('openssl', [...request.split(' '), '-out', certificate, '-keyout', privateKey]);
   const addresses = { listenAddress: `127.0.0.1:${acme}`, managementListenAddress: `127.0.0.1:${management}` };
   writeFileSync(config, JSON.stringify({ pebble: { ...addresses, certificate, privateKey, tlsPort: Number(port) } }));
+  const names = await unusedUdpPort();
   const only = `-http01= -https01= -tlsalpn01= -defaultIPv6= -dns01=127.0.0.1:${names} -management=127.0.0.1:${nameControl}`;
   await start(process.env.E2E_PEBBLE_DNS!, only.split(' '), /Starting/);
   await start(process.env.E2E_PEBBLE!, ['-config', config, '-dnsserver', `127.0.0.1:${names}`], /ACME directory/, {
