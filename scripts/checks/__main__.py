@@ -36,9 +36,10 @@ async def test(runner: Runner, *, lint: bool, long: bool) -> None:
     building = asyncio.ensure_future(suite.build(runner, "build: program", suite.PLATFORM_TARGETS, workspace, lint=lint))
     await together(installing, building)
     variables, first = suite.variables(installing.result(), long=long), building.result()
-    built = asyncio.Event()
+    may_build, built = asyncio.Event(), asyncio.Event()
 
     async def all_other_work() -> None:
+        await may_build.wait()
         try:
             programs = await suite.build(runner, "build: other tests", suite.ALL_TARGETS, workspace, lint=lint, low_priority=True)
         finally:
@@ -48,7 +49,7 @@ async def test(runner: Runner, *, lint: bool, long: bool) -> None:
         await together(runner.run_all([*jobs, suite.PAGES, suite.SCRIPTS]), run_linters(runner, lints))
 
     # Without a core of its own, the build would end after the platforms, with one crate on one core.
-    await together(runner.run_beside(suite.jobs(first, variables), built), all_other_work())
+    await together(runner.run_beside(suite.jobs(first, variables), may_build, built), all_other_work())
 
 
 async def test_with_cargo(runner: Runner, arguments: Sequence[str]) -> None:

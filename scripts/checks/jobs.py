@@ -87,12 +87,13 @@ class Runner:
         """Starts each job, in this order, as soon as there is room for it."""
         await asyncio.gather(*(self._run_in_turn(job) for job in jobs))
 
-    async def run_beside(self, jobs: Sequence[Job], other_work: asyncio.Event) -> None:
-        """As `run_all`, but jobs with one core leave another one free until `other_work` is set."""
+    async def run_beside(self, jobs: Sequence[Job], may_begin: asyncio.Event, has_ended: asyncio.Event) -> None:
+        """As `run_all`, but after the jobs with several cores, one core stays free for other work until that has ended."""
 
         async def spare() -> None:
             taken = await self._with_deadlines.take(1)
-            await other_work.wait()
+            may_begin.set()
+            await has_ended.wait()
             self._with_deadlines.give_back(taken)
 
         wide = [self._run_in_turn(job) for job in jobs if job.cores > 1]

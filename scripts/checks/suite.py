@@ -42,6 +42,7 @@ LONGEST = (
     "platform: three_regions",
     "platform: three_regions_with_the_demo",
     "platform: every_route",
+    "platform: server::one_server_starts_and_grows",
     "test: engine",
     "test: bench/parts",
     "test: regional",

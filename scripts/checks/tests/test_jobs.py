@@ -56,7 +56,10 @@ class Order(unittest.IsolatedAsyncioTestCase):
         with tempfile.TemporaryDirectory() as logs, contextlib.redirect_stdout(io.StringIO()):
             runner, built = Runner(Path(logs), skips_fail=False, limit_secs=None), asyncio.Event()
             jobs = [Job("small", ["true"], cores=1), Job("wide", ["true"], cores=1000)]
-            running = asyncio.ensure_future(runner.run_beside(jobs, built))
+            may_build = asyncio.Event()
+            running = asyncio.ensure_future(runner.run_beside(jobs, may_build, built))
+            await may_build.wait()
+            self.assertEqual(runner.results[0].name, "wide")
             for _ in range(6000):
                 if len(runner.results) == len(jobs):
                     break

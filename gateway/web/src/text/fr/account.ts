@@ -2,10 +2,10 @@ import type { account as en } from '../en/account.ts';
 
 export const account: typeof en = {
   titles: { in: 'Connexion', up: 'Créer un compte', forgot: 'Nouveau mot de passe' },
-  toSignUp: 'Première visite ? Créez un compte',
+  toSignUp: 'Première visite\u00a0? Créez un compte',
   toSignIn: 'J’ai déjà un compte',
   emailOrUsername: 'Adresse e-mail ou identifiant',
-  forgot: 'Mot de passe oublié ?',
+  forgot: 'Mot de passe oublié\u00a0?',
   forgotIntro: 'Vous recevrez un lien pour choisir un nouveau mot de passe.',
   forgotSent: 'Si un compte utilise cette adresse, le lien a été envoyé. Il est valable 30 minutes.',
   sendLink: 'Envoyer le lien',
@@ -47,9 +47,9 @@ export const account: typeof en = {
   end: 'Déconnecter',
   deletion: 'Suppression du compte',
   deletionHint:
-    'Vos données personnelles sont aussitôt supprimées. Les billets payés restent valables : enregistrez-les d’abord.',
+    'Vos données personnelles sont aussitôt supprimées. Les billets payés restent valables\u00a0: enregistrez-les d’abord.',
   delete: 'Supprimer mon compte',
-  deleteTitle: 'Supprimer votre compte ?',
+  deleteTitle: 'Supprimer votre compte\u00a0?',
   keep: 'Le garder',
   byCode: {
     'invalid-credentials': 'Adresse ou mot de passe incorrect.',

@@ -15,7 +15,7 @@ export const booking: typeof en = {
   heldFor: 'Places réservées pendant',
   minutesLeft: minutes => `Encore ${minutes} min pour payer.`,
   otherSeats: (wanted, got) =>
-    `Déjà pris : ${list(wanted)}. Nous vous réservons les meilleures places libres : ${list(got)}.`,
+    `Déjà pris\u00a0: ${list(wanted)}. Nous vous réservons les meilleures places libres\u00a0: ${list(got)}.`,
   seats: 'Places et prix',
   total: 'Total',
   giftCard: 'Carte cadeau',
@@ -24,7 +24,7 @@ export const booking: typeof en = {
   due: 'Reste à payer',
   accept: 'En réservant, vous acceptez les conditions de vente.',
   card: 'Payer par carte',
-  testProvider: 'Paiement de test : rien n’est débité.',
+  testProvider: 'Paiement de test\u00a0: rien n’est débité.',
   hostedPage: 'Payez sur Stripe, puis retrouvez vos billets ici.',
   testCards: {
     tok_ok: 'Carte acceptée',
@@ -52,7 +52,7 @@ export const booking: typeof en = {
   continuePayment: 'Continuer le paiement',
   paymentFailed: 'Le paiement a échoué, rien n’a été débité. Réessayez.',
   providerBusy:
-    'Forte affluence. Restez ici : le paiement s’ouvrira dès que possible. Vos places restent réservées pendant le temps indiqué.',
+    'Forte affluence. Restez ici\u00a0: le paiement s’ouvrira dès que possible. Vos places restent réservées pendant le temps indiqué.',
   paymentProblems: {
     'amount-not-supported': 'Montant non payable par carte. Payez à la caisse.',
     'too-many-declines': 'Trop de cartes refusées. Réservez plus tard.',
@@ -61,7 +61,7 @@ export const booking: typeof en = {
   },
   pendingTitle: 'Paiement en cours',
   pending:
-    'Ne payez pas à nouveau. Vos places restent réservées ; les billets s’afficheront ici dès la réponse de votre banque.',
+    'Ne payez pas à nouveau. Vos places restent réservées\u00a0; les billets s’afficheront ici dès la réponse de votre banque.',
   offline: 'Hors ligne. Voici les billets enregistrés sur cet appareil.',
   savedHere: 'Billets enregistrés sur cet appareil, disponibles hors ligne.',
   seat: 'Place',
@@ -73,13 +73,13 @@ export const booking: typeof en = {
   calendar: 'Ajouter à l’agenda',
   cancel: 'Annuler des billets',
   cancelTitle: 'Annuler des billets',
-  cancelWhich: 'Quelles places ?',
+  cancelWhich: 'Quelles places\u00a0?',
   refund: 'Remboursement',
   fee: amount => `Le cinéma retient ${amount}.`,
   cancelNow: 'Confirmer l’annulation',
   keep: 'Les garder',
   over: {
-    expired: 'Délai de paiement écoulé : les places sont libérées.',
+    expired: 'Délai de paiement écoulé\u00a0: les places sont libérées.',
     canceled: 'Cette réservation a été annulée.',
     refunded: 'Cette réservation a été remboursée.',
   },
@@ -87,14 +87,14 @@ export const booking: typeof en = {
   otherTickets: 'Réserver à nouveau',
   coming: 'À venir',
   past: 'Passées',
-  asGuest: 'Achat sans compte ?',
+  asGuest: 'Achat sans compte\u00a0?',
   findTickets:
-    'Le lien de notre e-mail ouvre vos billets sur tout appareil. E-mail perdu ? Demandez de nouveaux liens.',
+    'Le lien de notre e-mail ouvre vos billets sur tout appareil. E-mail perdu\u00a0? Demandez de nouveaux liens.',
   sendLinks: 'Envoyer de nouveaux liens',
   linksSent: 'Si des billets ont été achetés avec cette adresse, l’e-mail a été envoyé.',
   none: 'Aucune réservation.',
   showMore: 'Voir plus',
-  missingRegions: regions => `Réservations indisponibles pour l’instant : ${list(regions)}.`,
+  missingRegions: regions => `Réservations indisponibles pour l’instant\u00a0: ${list(regions)}.`,
   byCode: {
     'payment-declined': 'Carte refusée, rien n’a été débité. Essayez une autre carte.',
     'refund-window-closed': 'Ces billets ne sont plus remboursables.',

@@ -7,6 +7,6 @@ export const guest: typeof en = {
   set: 'Enregistrer le mot de passe',
   done: 'Mot de passe enregistré. Confirmez votre adresse avec le lien de notre e-mail.',
   emailTaken:
-    'Un compte utilise déjà cette adresse : impossible de créer un mot de passe ici. Vos billets restent valables ; gardez l’e-mail avec leur lien.',
+    'Un compte utilise déjà cette adresse\u00a0: impossible de créer un mot de passe ici. Vos billets restent valables\u00a0; gardez l’e-mail avec leur lien.',
   byCode: { 'not-a-guest': 'Vous avez déjà un mot de passe. Rechargez la page.' },
 };

@@ -1,7 +1,7 @@
 import type { moneyBack as en } from '../en/money-back.ts';
 
 export const moneyBack: typeof en = {
-  title: 'Remboursement :',
+  title: 'Remboursement\u00a0:',
   nothingPaid: 'Vous n’avez rien payé.',
   sameWay: amount => `Nous reversons ${amount} sur votre moyen de paiement. Comptez jusqu’à dix jours ouvrés.`,
   toGiftCard: amount => `Nous reversons ${amount} sur votre carte cadeau.`,

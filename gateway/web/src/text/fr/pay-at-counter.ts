@@ -4,7 +4,7 @@ export const payAtCounter: typeof en = {
   choose: 'Réserver et payer à la caisse',
   means: minutes => `Nous gardons vos places jusqu’à ${minutes ? `${minutes} min avant ` : ''}la séance.`,
   confirm:
-    'Confirmez d’abord votre adresse : ouvrez le lien reçu par e-mail sans fermer cette page. Elle réservera alors vos places.',
+    'Confirmez d’abord votre adresse\u00a0: ouvrez le lien reçu par e-mail sans fermer cette page. Elle réservera alors vos places.',
   reference: code => `Réservation ${code}`,
   payBy: time => `Payez à la caisse avant le ${time}.`,
   how: 'Indiquez cette référence ou votre nom. Passé ce délai, les places seront remises en vente.',

@@ -11,7 +11,7 @@ export const problems: typeof en = {
   byReason: {
     crowded: 'Forte affluence. Réessayez dans un instant.',
     'show-paused': 'Vente suspendue. Réessayez dans un instant.',
-    unconfirmed: 'Pas encore confirmé. Réessayez : rien ne sera réservé deux fois.',
+    unconfirmed: 'Pas encore confirmé. Réessayez\u00a0: rien ne sera réservé deux fois.',
     payments: 'Paiement par carte indisponible. Réessayez plus tard.',
   },
   byCode: {
@@ -28,7 +28,7 @@ export const problems: typeof en = {
     'address-limit': 'Trop de places réservées depuis votre connexion pour cette séance.',
     'hold-limit': 'Trop de places non payées depuis votre connexion. Choisissez-en d’autres ou réessayez plus tard.',
     'not-on-sale': 'Cette séance n’est pas en vente.',
-    'reservation-expired': 'Délai de paiement écoulé : les places sont libérées.',
+    'reservation-expired': 'Délai de paiement écoulé\u00a0: les places sont libérées.',
     'payment-under-way': 'Paiement en cours. Ne payez pas à nouveau.',
     'show-archived': 'Cette séance passée n’est plus consultable.',
     'wrong-state': 'Ce n’est plus possible. Rechargez la page.',

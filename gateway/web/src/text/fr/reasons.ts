@@ -7,7 +7,7 @@ export const reasons: typeof en = {
   refunded: 'Cette réservation a été remboursée.',
   'ticket-used': 'Un billet de cette réservation a été utilisé.',
   'no-valid-ticket': 'Ce billet n’est plus valable.',
-  disputed: 'Paiement contesté à la banque : réservation non modifiable.',
+  disputed: 'Paiement contesté à la banque\u00a0: réservation non modifiable.',
   'changed-too-often': 'Trop de changements de places. Contactez le cinéma.',
   'not-exchangeable': 'Ces billets ne sont pas échangeables.',
   'other-price': 'Pour des places d’un autre prix, échangez vos billets.',

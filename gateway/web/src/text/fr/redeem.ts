@@ -3,11 +3,11 @@ import type { redeem as en } from '../en/redeem.ts';
 export const redeem: typeof en = {
   code: 'Code',
   check: 'Vérifier le code',
-  balance: amount => `Solde de la carte cadeau : ${amount}.`,
+  balance: amount => `Solde de la carte cadeau\u00a0: ${amount}.`,
   useCard: amount => `Utiliser ${amount}`,
   useVoucher: 'Utiliser pour un billet',
   discounts: {
-    percent: value => `${value} % de remise sur un billet`,
+    percent: value => `${value}\u00a0% de remise sur un billet`,
     amount_off: value => `${value} de remise sur un billet`,
     fixed_price: value => `Un billet à ${value}`,
   },

@@ -15,7 +15,7 @@ export const roles: typeof en = {
   oneCinema: 'un cinéma',
   teams: 'Équipes',
   leave: 'Quitter',
-  leaveTitle: company => `Quitter ${company} ?`,
+  leaveTitle: company => `Quitter ${company}\u00a0?`,
   leaveHint: 'Vous y perdez aussitôt vos rôles. Vous gardez votre compte et vos billets.',
   leaveTeam: 'Quitter l’équipe',
   stay: 'Rester',

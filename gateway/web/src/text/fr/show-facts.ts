@@ -15,7 +15,7 @@ export const showFacts: typeof en = {
     parent_baby: 'Parents-bébés',
     premiere: 'Première',
   },
-  subtitles: language => `sous-titres : ${language}`,
+  subtitles: language => `sous-titres\u00a0: ${language}`,
   age: from => `Dès ${from} ans`,
   accompanied: from => (from ? `, dès ${from} ans avec un adulte` : ', ou avec un adulte'),
   advertising: minutes => `Début du film après ${minutes} min`,

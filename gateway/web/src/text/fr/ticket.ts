@@ -8,7 +8,7 @@ export const ticket: typeof en = {
   food: 'Snacks et boissons',
   groupCode: 'Code QR pour tous',
   showCode: 'Présentez ce code à l’entrée',
-  separately: 'Vous arrivez séparément ? Un code par billet',
+  separately: 'Vous arrivez séparément\u00a0? Un code par billet',
   pdf: 'PDF avec reçu',
   apple: 'Ajouter à Cartes d’Apple',
   google: 'Ajouter à Google Wallet',

@@ -113,14 +113,14 @@ void test(`a cinema opens with the package (${kind}), loses its server, and rest
   await first.marquee('backup', '--out', 'backup.age').finally(() => closing.abort());
   await sales;
   assert.ok(sold.length > acknowledged.length, 'sales went on during the backup');
-  const lost = await sell({ method: 'card', token: 'pm_card_visa' });
+  await sell({ method: 'card', token: 'pm_card_visa', return_url: url + '/' });
   writeFileSync(join(folder, 'key'), await first.marquee('backup', '--print-key'));
   await server.stop('SIGKILL');
 
   const second = machine('second');
   const restore = ['restore', '../first/backup.age', '--key', '../key'];
   const report = await second.marquee(...restore);
-  assert.ok(report.includes(lost.payments[0]!), report);
+  assert.equal(report.match(/12\.50 EUR +main\/pi_\w+ +Night Train/g)?.length, 1, report);
   await assert.rejects(second.marquee(...restore), /--overwrite/);
   const restored = await second.serve();
   for (const before of acknowledged) {
