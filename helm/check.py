@@ -114,7 +114,7 @@ def config_fields(service):
         # The settings `peer_tls` and `otlp`, which the services share.
         sources.append(HERE.parent / "common" / "src" / "tls" / "mod.rs")
         sources.append(HERE.parent / "common" / "src" / "telemetry" / "otlp.rs")
-    return {name for source in sources for name in re.findall(r"^\s*pub (\w+):", source.read_text(), re.M)}
+    return {name for source in sources for name in re.findall(r"(?<!#\[serde\(skip\)\]\n)^\s*pub (\w+):", source.read_text(), re.M)}
 
 
 def keys(table):
