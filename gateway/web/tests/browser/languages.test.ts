@@ -4,13 +4,14 @@ import { test } from 'node:test';
 import type { show as english } from '../../src/text/en/show.ts';
 import { check } from './axe.ts';
 import { visit } from './browser.ts';
-import { newAddress, newShow } from './fixtures.ts';
+import { newAddress, newCinema, newShow } from './fixtures.ts';
 
 for (const locale of process.env.TEST_LONG ? ['de-AT', 'fr-FR', 'ja-JP', 'pl-PL', 'zh-CN'] : ['pl-PL']) {
   void test(`a phone that is set to ${locale} buys in that language`, async () => {
     const language = locale.slice(0, 2);
     const { show } = (await import(`../../src/text/${language}/show.ts`)) as { show: typeof english };
-    const page = await visit(`/shows/${await newShow()}`, { locale, viewport: { width: 390, height: 844 } });
+    const cinema = await newCinema('Roxy', undefined, { country: 'DE' });
+    const page = await visit(`/shows/${await newShow({ cinema })}`, { locale, viewport: { width: 390, height: 844 } });
     assert.equal(await page.locator('html').getAttribute('lang'), language);
     await page.getByRole('gridcell', { selected: true }).first().waitFor();
     await page.getByRole('button', { name: show.reserve }).click();
