@@ -205,7 +205,7 @@ async fn a_store_without_peers_to_recover_from_waits_for_an_operator() {
     let recover = |incarnation: u64| {
         *port.standings.standing.lock().unwrap() =
             Standing { epoch: 2, member: true, incarnation, disowned: 0 };
-        let stop = CancellationToken::new();
+        let (stop, halts) = (CancellationToken::new(), halts());
         tokio::spawn(recovery::run(recovery::Deps {
             region: region("ap"),
             session: crate::session::Session::fixed(2),
@@ -214,10 +214,10 @@ async fn a_store_without_peers_to_recover_from_waits_for_an_operator() {
             records: Arc::new(FixedRecords { ports: [(region("ap"), port.url.clone())].into(), incarnation }),
             tls: Tls::plain(),
             caught_up: crate::session::caught_up::CaughtUp::default(),
-            halts: halts(),
+            halts: halts.clone(),
             stop: stop.clone(),
         }));
-        stop.drop_guard()
+        (stop.drop_guard(), halts)
     };
     let prepare = async || {
         let marked = port.store.execute(show, Request::Prepare { ballot: ballot(2, 1, 1) }).await;
@@ -232,17 +232,15 @@ async fn a_store_without_peers_to_recover_from_waits_for_an_operator() {
     .await;
     drop(first);
     // The declaration was valid only for the first loss.
-    let _second = recover(2);
-    let client = port.pool.get().await.unwrap();
-    crate::testing::wait_until("it stays in recovery", async || {
-        port.store.metrics().recovering.get() == 0
-            && prepare().await == Answer::Unable(Unable::Recovering)
-            && client
-                .query_one("SELECT incarnation FROM store_accepted", &[])
-                .await
-                .is_ok_and(|row| row.get::<_, i64>(0) == 1)
+    let (_second, halts) = recover(2);
+    crate::testing::wait_until("it waits for an operator again", async || {
+        halts.has(crate::halts::Halt::StoreNotAccepted) && port.store.metrics().recovering.get() == 1
     })
     .await;
+    assert_eq!(prepare().await, Answer::Unable(Unable::Recovering));
+    let client = port.pool.get().await.unwrap();
+    let accepted = client.query_one("SELECT incarnation FROM store_accepted", &[]).await.unwrap();
+    assert_eq!(accepted.get::<_, i64>(0), 1);
 }
 
 struct FixedRecords {
