@@ -4,6 +4,8 @@ use std::collections::HashMap;
 
 use http::{HeaderMap, HeaderValue, header};
 
+use crate::sessions::cookie;
+
 /// The headers that select a page's bytes.
 pub const VARY: HeaderValue = HeaderValue::from_static("accept-encoding, accept-language, cookie");
 
@@ -14,10 +16,9 @@ pub fn choose<'a, T>(
     page: &str,
     request: &HeaderMap,
 ) -> Option<(&'static str, &'a T)> {
-    let texts = |name| request.get_all(name).iter().filter_map(|value| value.to_str().ok());
-    let mut cookies = texts(header::COOKIE).flat_map(|cookies| cookies.split(';'));
-    let chosen = cookies.find_map(|cookie| cookie.trim().strip_prefix("language="));
-    let accepted = texts(header::ACCEPT_LANGUAGE).take(1).flat_map(common::language::accepted);
+    let chosen = cookie(request, "language");
+    let accepted = request.get(header::ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok());
+    let accepted = accepted.into_iter().flat_map(common::language::accepted);
     chosen.into_iter().chain(accepted).chain(["en"]).find_map(|tag| {
         let name = match tag.split('-').next()?.to_ascii_lowercase().as_str() {
             "en" => page.to_owned(),

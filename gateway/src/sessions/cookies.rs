@@ -86,7 +86,7 @@ impl Cookies {
 }
 
 /// HTTP/2 clients may send each cookie in a header of its own.
-fn cookie<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
+pub fn cookie<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
     let values = headers.get_all(header::COOKIE).iter().filter_map(|value| value.to_str().ok());
     let mut cookies =
         values.flat_map(|value| value.split(';')).filter_map(|pair| pair.trim().split_once('='));

@@ -22,6 +22,7 @@ use http_body_util::{BodyExt, Limited};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+pub use self::cookies::cookie;
 use self::cookies::{Cookies, Site};
 use crate::app::App;
 use crate::identity::Caller;

@@ -15,7 +15,7 @@ use rustix::fs::Access;
 
 use super::rules::{self, Finding};
 use crate::server::backup::history::{History, installed_at};
-use crate::server::{Configs, Installation, backup, certificates};
+use crate::server::{Configs, Installation, backup, certificates, disk};
 
 /// All probes run at once, and end within the gateway's deadline for a response.
 const PATIENCE: Duration = Duration::from_secs(8);
@@ -130,11 +130,8 @@ impl Probes {
             (self.installation.folder.root().to_owned(), backup::directory(&self.installation));
         let is_chosen = self.installation.settings.backup.dir.is_some();
         let measure = move || {
-            let of = |folder: &std::path::Path| {
-                let disk = rustix::fs::statvfs(folder)?;
-                let has_no_inodes = disk.f_files > 0 && disk.f_favail == 0;
-                anyhow::Ok(rules::disk(folder, if has_no_inodes { 0 } else { disk.f_bavail * disk.f_frsize }))
-            };
+            let of =
+                |folder: &std::path::Path| disk::free_bytes(folder).map(|free| rules::disk(folder, free));
             let device = data.metadata()?.dev();
             let is_apart = backups.metadata().is_ok_and(|folder| folder.dev() != device);
             let mut finding = if is_apart { of(&data)?.and(of(&backups)?) } else { of(&data)? };
