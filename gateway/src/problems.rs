@@ -55,8 +55,8 @@ pub const CODES: &[ProblemCode] = &[
     ProblemCode::new(
         "rate-limited",
         &[429],
-        "The caller has sent more requests, or more expensive ones, than its limit allows; `RateLimit- \
-         Policy` names the limit.",
+        "The caller has sent more requests, or more expensive ones, than its limit allows; \
+         `RateLimit-Policy` names the limit.",
         "Wait `Retry-After` seconds, and send fewer requests.",
     ),
     ProblemCode::new(

@@ -121,7 +121,7 @@ pub const CODES: &[ProblemCode] = &[
     ProblemCode::new(
         "unsupported-grant-type",
         &[400],
-        "The token endpoint supports only the grant types `password` and `refresh_token`.",
+        "The token endpoint supports only the grant types `password`, `refresh_token` and `client_credentials`.",
         "Send one of them as `grant_type`.",
     ),
     ProblemCode::new(

@@ -107,7 +107,7 @@ pub(super) async fn join(
     let handle = app.show_handle(id, "show").await?;
     if !app.config.notices {
         return Err(
-            Problem::wrong_state("no-mails", "the cinema sends no mails, so it has no waiting list").into()
+            Problem::wrong_state("no-mail", "the cinema sends no mails, so it has no waiting list").into()
         );
     }
     let command = Command::Waiting(WaitingCommand::Join(Application {

@@ -20,7 +20,7 @@ export const corrections: typeof en = {
   address: 'E-Mail-Adresse',
   addressHint: 'Hier können Sie sie berichtigen. Leer: die Adresse, die der Kunde angegeben hat.',
   withLink: 'Die Mail enthält einen Link zu den Tickets. Bei Kunden mit Passwort gilt die Adresse ihres Kontos.',
-  withCode: 'Die Mail nennt Vorstellung, Plätze und den Code der Buchung. Sie enthält keine Tickets.',
+  withCode: 'Die Mail enthält die Tickets. Bitte die Adresse prüfen.',
   whenPaid: 'Die Buchung ist nicht bezahlt. Die Mail folgt nach der Zahlung.',
   send: 'Mail senden',
   sent: 'Die Mail ist unterwegs.',

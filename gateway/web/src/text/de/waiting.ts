@@ -37,6 +37,6 @@ export const waiting: typeof en = {
     'waiting-list-paused': 'Das Kino hat die Warteliste dieser Vorstellung angehalten.',
     'waiting-list-full': 'Die Warteliste ist voll.',
     'joined-too-often': 'Sie oder andere in Ihrem Netzwerk haben sich zu oft eingetragen.',
-    'no-mails': 'Dieses Kino führt keine Warteliste.',
+    'no-mail': 'Dieses Kino führt keine Warteliste.',
   },
 };

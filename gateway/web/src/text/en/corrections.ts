@@ -20,7 +20,7 @@ export const corrections = {
   address: 'Email address',
   addressHint: 'Correct it here. Empty: the address that the customer gave.',
   withLink: 'The mail has a link to the tickets. For customers with a password the address is that of their account.',
-  withCode: 'The mail names the show, the seats and the code of the booking. It has no tickets.',
+  withCode: 'The mail contains the tickets. Check the address.',
   whenPaid: 'The booking is not paid. The mail follows after the payment.',
   send: 'Send the mail',
   sent: 'The mail is on its way.',

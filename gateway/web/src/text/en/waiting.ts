@@ -34,6 +34,6 @@ export const waiting = {
     'waiting-list-paused': 'The cinema has paused the waiting list of this show.',
     'waiting-list-full': 'The waiting list is full.',
     'joined-too-often': 'You, or others on your network, have joined this list too often.',
-    'no-mails': 'This cinema has no waiting list.',
+    'no-mail': 'This cinema has no waiting list.',
   },
 };

@@ -37,6 +37,6 @@ export const waiting: typeof en = {
     'waiting-list-paused': 'Le cinéma a suspendu la liste d’attente de cette séance.',
     'waiting-list-full': 'La liste d’attente est complète.',
     'joined-too-often': 'Trop d’inscriptions de votre part ou depuis votre réseau.',
-    'no-mails': 'Ce cinéma n’a pas de liste d’attente.',
+    'no-mail': 'Ce cinéma n’a pas de liste d’attente.',
   },
 };

@@ -35,6 +35,6 @@ export const waiting: typeof en = {
     'waiting-list-paused': 'この上映のキャンセル待ちは一時停止中です。',
     'waiting-list-full': 'キャンセル待ちは定員に達しました。',
     'joined-too-often': 'お客様または同じ回線からの登録回数が上限に達しました。',
-    'no-mails': 'この映画館にキャンセル待ちはありません。',
+    'no-mail': 'この映画館にキャンセル待ちはありません。',
   },
 };

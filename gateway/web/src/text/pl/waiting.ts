@@ -37,6 +37,6 @@ export const waiting: typeof en = {
     'waiting-list-paused': 'Kino wstrzymało listę oczekujących na ten seans.',
     'waiting-list-full': 'Lista oczekujących jest pełna.',
     'joined-too-often': 'Za dużo zapisów od Ciebie lub z Twojej sieci.',
-    'no-mails': 'To kino nie ma listy oczekujących.',
+    'no-mail': 'To kino nie ma listy oczekujących.',
   },
 };

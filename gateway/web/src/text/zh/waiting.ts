@@ -31,6 +31,6 @@ export const waiting: typeof en = {
     'waiting-list-paused': '影院已暂停本场候补。',
     'waiting-list-full': '候补人数已满。',
     'joined-too-often': '您或同一网络的用户加入候补次数过多。',
-    'no-mails': '本影院不提供候补。',
+    'no-mail': '本影院不提供候补。',
   },
 };
