@@ -13,6 +13,7 @@ use common::{PaymentId, Problem, RegionName, ShowId};
 use deadpool_postgres::{Object, Pool, Transaction};
 use engine::Engine;
 use engine::leaders::{LeaderError, ShowHandle};
+use futures::future::BoxFuture;
 use raft::client::{RegistryClient, RegistryView};
 use show::CommandRequest;
 use tokio_util::sync::CancellationToken;
@@ -68,25 +69,39 @@ pub struct AppDeps {
 }
 
 /// What a module asks of a feature that stands after it in the order of layers, and that it therefore cannot import.
-#[tonic::async_trait]
 pub trait Hooks: Send + Sync {
     /// May refuse a command before it is sent to the show.
-    async fn check_command(&self, app: &App, show: ShowId, request: &CommandRequest) -> Result<(), Problem>;
+    fn check_command<'a>(
+        &'a self,
+        app: &'a App,
+        show: ShowId,
+        request: &'a CommandRequest,
+    ) -> BoxFuture<'a, Result<(), Problem>>;
 
     /// Tries to end a pending payment that stands in the way of a command. Returns whether to send the command again.
-    async fn give_up_payment(&self, app: &App, handle: &ShowHandle, payment: PaymentId) -> bool;
+    fn give_up_payment<'a>(
+        &'a self,
+        app: &'a App,
+        handle: &'a ShowHandle,
+        payment: PaymentId,
+    ) -> BoxFuture<'a, bool>;
 
     /// Writes the records of one store to their tables.
-    async fn write_records(
-        &self,
-        app: &App,
-        db: &Transaction<'_>,
+    fn write_records<'a>(
+        &'a self,
+        app: &'a App,
+        db: &'a Transaction<'_>,
         journal: ShowId,
-        records: &[show::records::Record],
-    ) -> anyhow::Result<()>;
+        records: &'a [show::records::Record],
+    ) -> BoxFuture<'a, anyhow::Result<()>>;
 
     /// Deletes the rows of a journal, before the same transaction writes all its records again.
-    async fn clear_records(&self, app: &App, db: &Transaction<'_>, journal: ShowId) -> anyhow::Result<()>;
+    fn clear_records<'a>(
+        &'a self,
+        app: &'a App,
+        db: &'a Transaction<'_>,
+        journal: ShowId,
+    ) -> BoxFuture<'a, anyhow::Result<()>>;
 
     /// Runs after a transaction with records has committed.
     fn records_written(&self, app: &App, journal: ShowId);
@@ -95,15 +110,15 @@ pub trait Hooks: Send + Sync {
     fn show_canceled(&self, app: &App, show: ShowId);
 
     /// Fails while a sale of this cashier may still move money.
-    async fn settle_baskets(
-        &self,
-        app: &App,
+    fn settle_baskets<'a>(
+        &'a self,
+        app: &'a App,
         cinema: common::CinemaId,
         cashier: common::UserId,
-    ) -> Result<(), Problem>;
+    ) -> BoxFuture<'a, Result<(), Problem>>;
 
     /// Runs when the reconciler has settled the payments of a show.
-    async fn show_reconciled(&self, app: &App, show: ShowId) -> Result<(), LeaderError>;
+    fn show_reconciled<'a>(&'a self, app: &'a App, show: ShowId) -> BoxFuture<'a, Result<(), LeaderError>>;
 }
 
 /// The features' own values, one of each type.

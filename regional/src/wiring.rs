@@ -5,6 +5,7 @@ use common::problem_codes::Catalogue;
 use common::{PaymentId, Problem, ProblemCode, ShowId};
 use deadpool_postgres::Transaction;
 use engine::leaders::{LeaderError, ShowHandle};
+use futures::future::BoxFuture;
 use show::CommandRequest;
 
 use crate::app::{App, AppDeps, Hooks, States};
@@ -50,6 +51,7 @@ pub const FEATURES: &[Feature] = &[
     operators::FEATURE,
     reports::FEATURE,
     notices::FEATURE,
+    crate::events::FEATURE,
     projection::FEATURE,
     rebuild::FEATURE,
     search_keys::FEATURE,
@@ -78,28 +80,42 @@ pub fn app(deps: AppDeps, ticket_key: SigningKey) -> App {
 
 struct FeatureHooks;
 
-#[tonic::async_trait]
 impl Hooks for FeatureHooks {
-    async fn check_command(&self, app: &App, show: ShowId, request: &CommandRequest) -> Result<(), Problem> {
-        shifts::check_command(app, show, request).await
+    fn check_command<'a>(
+        &'a self,
+        app: &'a App,
+        show: ShowId,
+        request: &'a CommandRequest,
+    ) -> BoxFuture<'a, Result<(), Problem>> {
+        Box::pin(shifts::check_command(app, show, request))
     }
 
-    async fn give_up_payment(&self, app: &App, handle: &ShowHandle, payment: PaymentId) -> bool {
-        payments::give_up(app, handle, payment).await
+    fn give_up_payment<'a>(
+        &'a self,
+        app: &'a App,
+        handle: &'a ShowHandle,
+        payment: PaymentId,
+    ) -> BoxFuture<'a, bool> {
+        Box::pin(payments::give_up(app, handle, payment))
     }
 
-    async fn write_records(
-        &self,
-        app: &App,
-        db: &Transaction<'_>,
+    fn write_records<'a>(
+        &'a self,
+        app: &'a App,
+        db: &'a Transaction<'_>,
         journal: ShowId,
-        records: &[show::records::Record],
-    ) -> anyhow::Result<()> {
-        crate::records::write(app, db, journal, records).await
+        records: &'a [show::records::Record],
+    ) -> BoxFuture<'a, anyhow::Result<()>> {
+        Box::pin(crate::records::write(app, db, journal, records))
     }
 
-    async fn clear_records(&self, app: &App, db: &Transaction<'_>, journal: ShowId) -> anyhow::Result<()> {
-        crate::records::clear(app, db, journal).await
+    fn clear_records<'a>(
+        &'a self,
+        app: &'a App,
+        db: &'a Transaction<'_>,
+        journal: ShowId,
+    ) -> BoxFuture<'a, anyhow::Result<()>> {
+        Box::pin(crate::records::clear(app, db, journal))
     }
 
     fn records_written(&self, app: &App, journal: ShowId) {
@@ -110,18 +126,20 @@ impl Hooks for FeatureHooks {
         tokio::spawn(payments::cancel_remaining(app.clone(), show));
     }
 
-    async fn settle_baskets(
-        &self,
-        app: &App,
+    fn settle_baskets<'a>(
+        &'a self,
+        app: &'a App,
         cinema: common::CinemaId,
         cashier: common::UserId,
-    ) -> Result<(), Problem> {
-        crate::baskets::settle_of(app, cinema, cashier).await
+    ) -> BoxFuture<'a, Result<(), Problem>> {
+        Box::pin(crate::baskets::settle_of(app, cinema, cashier))
     }
 
-    async fn show_reconciled(&self, app: &App, show: ShowId) -> Result<(), LeaderError> {
-        crate::baskets::reconcile(app, show, common::clock::now()).await;
-        crate::gift_orders::reconcile(app, show).await;
-        gift_codes::return_vouchers(app, show).await
+    fn show_reconciled<'a>(&'a self, app: &'a App, show: ShowId) -> BoxFuture<'a, Result<(), LeaderError>> {
+        Box::pin(async move {
+            crate::baskets::reconcile(app, show, common::clock::now()).await;
+            crate::gift_orders::reconcile(app, show).await;
+            gift_codes::return_vouchers(app, show).await
+        })
     }
 }

@@ -5,6 +5,7 @@
 
 use common::{PaymentId, Problem, RefundId, ShowId, UserId, clock};
 use engine::leaders::{CommandResult, LeaderError, ShowHandle};
+use futures::future::BoxFuture;
 use show::exchange::{ExchangeCommand, PutBack, Take};
 use show::refund_steps::Refunded;
 use show::steps::{self, Steps};
@@ -17,39 +18,47 @@ use crate::payments::saga::{self, Progress, SettlementError};
 
 pub struct OldTickets;
 
-#[tonic::async_trait]
 impl Means for OldTickets {
     fn check_choice(&self) -> Result<(), Problem> {
         Err(Problem::invalid("method", "must not be `exchange`; exchange the old reservation instead"))
     }
 
-    async fn after_start(&self, app: &App, handle: &ShowHandle, payment: PaymentId) {
-        if let Err(stuck) = settle(app, handle, payment).await {
-            tracing::warn!(%payment, %stuck, "cannot complete an exchange now, the reconciler will retry");
-        }
+    fn after_start<'a>(
+        &'a self,
+        app: &'a App,
+        handle: &'a ShowHandle,
+        payment: PaymentId,
+    ) -> BoxFuture<'a, ()> {
+        Box::pin(async move {
+            if let Err(stuck) = settle(app, handle, payment).await {
+                tracing::warn!(%payment, %stuck, "cannot complete an exchange now, the reconciler will retry");
+            }
+        })
     }
 
     /// Ignores the steps, because such a payment cannot be canceled.
-    async fn settle(
-        &self,
-        app: &App,
-        handle: &ShowHandle,
-        payment: &Owned<Payment>,
-        _: Option<&str>,
+    fn settle<'a>(
+        &'a self,
+        app: &'a App,
+        handle: &'a ShowHandle,
+        payment: &'a Owned<Payment>,
+        _: Option<&'a str>,
         _: (Steps, steps::Call),
-    ) -> Result<Progress, SettlementError> {
-        Ok(Progress { handle: settle(app, handle, payment.id).await?, action_url: None })
+    ) -> BoxFuture<'a, Result<Progress, SettlementError>> {
+        Box::pin(
+            async move { Ok(Progress { handle: settle(app, handle, payment.id).await?, action_url: None }) },
+        )
     }
 
-    async fn refund(
-        &self,
-        app: &App,
-        handle: &ShowHandle,
-        _: &Owned<Payment>,
-        refund: &Owned<Refund>,
+    fn refund<'a>(
+        &'a self,
+        app: &'a App,
+        handle: &'a ShowHandle,
+        _: &'a Owned<Payment>,
+        refund: &'a Owned<Refund>,
         _: bool,
-    ) -> Result<Refunded, SettlementError> {
-        Ok(put_back(app, handle, refund.id).await?)
+    ) -> BoxFuture<'a, Result<Refunded, SettlementError>> {
+        Box::pin(async move { Ok(put_back(app, handle, refund.id).await?) })
     }
 }
 

@@ -6,6 +6,7 @@
 use common::authz::Authorized;
 use common::{PaymentId, Problem};
 use engine::leaders::ShowHandle;
+use futures::future::BoxFuture;
 use show::refund_steps::Refunded;
 use show::steps::{Call, Steps};
 use show::{KeyUse, Method, Owned, Payment, Refund, Reservation};
@@ -44,7 +45,6 @@ pub struct Funds {
 }
 
 /// The methods stand in the order in which a payment reaches them.
-#[tonic::async_trait]
 pub trait Means: Send + Sync {
     /// Fails if clients cannot choose this means.
     fn check_choice(&self) -> Result<(), Problem> {
@@ -62,55 +62,66 @@ pub trait Means: Send + Sync {
     }
 
     /// Finds what the payment draws on, or refuses it. Nothing is journaled yet, so no money may move.
-    async fn funds(&self, _app: &App, _request: PaymentRequest<'_>) -> Result<Funds, Problem> {
-        Ok(Funds::default())
+    fn funds<'a>(
+        &'a self,
+        _app: &'a App,
+        _request: PaymentRequest<'a>,
+    ) -> BoxFuture<'a, Result<Funds, Problem>> {
+        Box::pin(async move { Ok(Funds::default()) })
     }
 
     /// Follows the commit of a payment's start. A means whose payments the show starts by itself settles them here,
     /// because no request charges them.
-    async fn after_start(&self, _app: &App, _handle: &ShowHandle, _payment: PaymentId) {}
+    fn after_start<'a>(
+        &'a self,
+        _app: &'a App,
+        _handle: &'a ShowHandle,
+        _payment: PaymentId,
+    ) -> BoxFuture<'a, ()> {
+        Box::pin(async move {})
+    }
 
     /// Creates the payment under a reference that must be committed before the charge, if the means needs one. No money
     /// may move. The error is the reason of the payment's failure.
-    async fn prepare(
-        &self,
-        _app: &App,
-        _handle: &ShowHandle,
-        _payment: &Owned<Payment>,
-        _return_url: Option<&str>,
+    fn prepare<'a>(
+        &'a self,
+        _app: &'a App,
+        _handle: &'a ShowHandle,
+        _payment: &'a Owned<Payment>,
+        _return_url: Option<&'a str>,
         _payer: Payer,
-    ) -> Result<Option<Prepared>, String> {
-        Ok(None)
+    ) -> BoxFuture<'a, Result<Option<Prepared>, String>> {
+        Box::pin(async move { Ok(None) })
     }
 
     /// Brings a payment as near to its outcome as is possible now, and journals that. A means that can charge, find and
     /// cancel passes `steps` to [`super::saga::run_steps`].
-    async fn settle(
-        &self,
-        app: &App,
-        handle: &ShowHandle,
-        payment: &Owned<Payment>,
-        return_url: Option<&str>,
+    fn settle<'a>(
+        &'a self,
+        app: &'a App,
+        handle: &'a ShowHandle,
+        payment: &'a Owned<Payment>,
+        return_url: Option<&'a str>,
         steps: (Steps, Call),
-    ) -> Result<Progress, SettlementError>;
+    ) -> BoxFuture<'a, Result<Progress, SettlementError>>;
 
     /// Fails if the payment's owed money must not be returned in another way than it came.
-    async fn check_payout(
-        &self,
-        _app: &App,
-        _handle: &ShowHandle,
+    fn check_payout<'a>(
+        &'a self,
+        _app: &'a App,
+        _handle: &'a ShowHandle,
         _payment: PaymentId,
-    ) -> Result<(), Problem> {
-        Ok(())
+    ) -> BoxFuture<'a, Result<(), Problem>> {
+        Box::pin(async move { Ok(()) })
     }
 
     /// Returns the money of a pending refund, once for each refund. `is_repeated`: it may have been called before.
-    async fn refund(
-        &self,
-        app: &App,
-        handle: &ShowHandle,
-        payment: &Owned<Payment>,
-        refund: &Owned<Refund>,
+    fn refund<'a>(
+        &'a self,
+        app: &'a App,
+        handle: &'a ShowHandle,
+        payment: &'a Owned<Payment>,
+        refund: &'a Owned<Refund>,
         is_repeated: bool,
-    ) -> Result<Refunded, SettlementError>;
+    ) -> BoxFuture<'a, Result<Refunded, SettlementError>>;
 }

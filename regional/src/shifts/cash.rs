@@ -3,6 +3,7 @@
 
 use common::Problem;
 use engine::leaders::ShowHandle;
+use futures::future::BoxFuture;
 use show::refund_steps::Refunded;
 use show::steps::{Call, Steps};
 use show::{Owned, Payment, Refund};
@@ -13,32 +14,31 @@ use crate::payments::saga::{Progress, SettlementError};
 
 pub struct Cash;
 
-#[tonic::async_trait]
 impl Means for Cash {
     fn check_token(&self, _: &str) -> Result<(), Problem> {
         Err(Problem::invalid("token", "must be absent if `method` is `cash` or `terminal`"))
     }
 
     /// The journal entry that starts the payment also completes it.
-    async fn settle(
-        &self,
-        _: &App,
-        handle: &ShowHandle,
-        _: &Owned<Payment>,
-        _: Option<&str>,
+    fn settle<'a>(
+        &'a self,
+        _: &'a App,
+        handle: &'a ShowHandle,
+        _: &'a Owned<Payment>,
+        _: Option<&'a str>,
         _: (Steps, Call),
-    ) -> Result<Progress, SettlementError> {
-        Ok(Progress { handle: handle.clone(), action_url: None })
+    ) -> BoxFuture<'a, Result<Progress, SettlementError>> {
+        Box::pin(async move { Ok(Progress { handle: handle.clone(), action_url: None }) })
     }
 
-    async fn refund(
-        &self,
-        _: &App,
-        _: &ShowHandle,
-        _: &Owned<Payment>,
-        _: &Owned<Refund>,
+    fn refund<'a>(
+        &'a self,
+        _: &'a App,
+        _: &'a ShowHandle,
+        _: &'a Owned<Payment>,
+        _: &'a Owned<Refund>,
         _: bool,
-    ) -> Result<Refunded, SettlementError> {
-        Ok(Refunded::Done)
+    ) -> BoxFuture<'a, Result<Refunded, SettlementError>> {
+        Box::pin(async move { Ok(Refunded::Done) })
     }
 }
