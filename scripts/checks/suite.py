@@ -7,7 +7,7 @@ import os
 import random
 import time
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timezone
 from pathlib import Path
 
@@ -37,7 +37,9 @@ PLATFORMS = "tests/platform/"
 WHOLE = (PLATFORMS, "tests/bench/", "tests/chaos/")
 # Jobs that keep two cores busy, and would miss their deadlines beside another. They start first.
 TWO_CORES = {"test: chaos/chaos", "platform: three_regions_in_a_browser"}
-# These follow them in this order, so that no long job remains for the end.
+# Tests with a time limit that the other tests of their program would use up. They run by themselves.
+ALONE = {"test: global/it": ("repeated_imports_of_the_real_file", "concurrent_logouts")}
+# These follow the jobs with two cores in this order, so that no long job remains for the end.
 LONGEST = (
     "platform: three_regions",
     "platform: three_regions_with_the_demo",
@@ -118,7 +120,11 @@ def jobs(programs: Sequence[Program], environment: Mapping[str, str]) -> list[Jo
             tests = [line.removesuffix(": test") for line in output(program.file, "--list", "--format=terse").splitlines()]
             found += [job(f"platform: {test}", program, "--exact", test) for test in tests]
         else:
-            found.append(job("test: " + "/".join(filter(None, [program.package.name, program.target])), program))
+            name = "test: " + "/".join(filter(None, [program.package.name, program.target]))
+            alone = ALONE.get(name, ())
+            found.append(job(name, program, *(f"--skip={test}" for test in alone)))
+            if alone:
+                found.append(replace(job(f"{name}, alone", program, "--test-threads=1", *alone), cores=2))
     places = {name: place for place, name in enumerate(LONGEST)}
     return sorted(found, key=lambda job: (-job.cores, places.get(job.name, len(places)), job.name))
 
