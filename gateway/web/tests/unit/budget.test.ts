@@ -58,6 +58,8 @@ const BUDGETS = {
   'staff-users': 80,
   'staff-policy': 80,
   'staff-keys': 80,
+  'staff-news': 80,
+  'staff-webhooks': 80,
   'staff-devices': 80,
   'staff-pin': 80,
   'staff-enrol': 80,
@@ -67,6 +69,7 @@ const BUDGETS = {
   'staff-audit': 80,
   'staff-owed': 80,
   'staff-shop': 80,
+  'staff-web-site': 80,
 };
 
 for (const [page, budget] of Object.entries(BUDGETS)) {
@@ -86,3 +89,9 @@ for (const [page, budget] of Object.entries(BUDGETS)) {
     });
   }
 }
+
+test('the widget has at most 10 kB with its styles and languages, and uses no storage', t => {
+  t.diagnostic(`${size('widget.js').toFixed(1)} kB`);
+  assert.ok(size('widget.js') <= 10);
+  assert.doesNotMatch(readFileSync(new URL('widget.js', dist), 'utf8'), /cookie|Storage/);
+});

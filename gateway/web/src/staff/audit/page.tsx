@@ -28,6 +28,7 @@ const TOPICS: Record<Topic, [kinds: string | undefined, isOffered: () => boolean
   sales: ['reservation,payment,ticket,gift_code,shift', always],
   cinemas: ['cinema,hall,price_card,till,return_schedule,device,pin', always],
   team: ['team,invitation,company', isOwner],
+  systems: ['webhook,api_key,consent', always],
   accounts: ['user,session,policy,api_key,keys', isAdmin],
   platform: ['region,voter,platform', isAdmin],
 };

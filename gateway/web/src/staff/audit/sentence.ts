@@ -66,6 +66,7 @@ export function predicateOf(line: Line, nameGrant: NameGrant): string {
     seats: Array.isArray(after.seats) && after.seats.length ? listed(after.seats) : text.someSeats,
     amount: moneyIn(line, after.amount ?? after.balance),
     name: word(line.target_name, either.name, either.title, either.distributor, about.hall),
+    host: word(either.host),
     oldName: word(before.title),
     person: line.target_name ?? text.person,
     roles: roles(after),

@@ -1,14 +1,22 @@
 // The sections of the back office, and who may use their pages.
 
 import { staff as text } from '../../text/staff.ts';
-import { isAdmin, isManager, isOwner, isPlanner } from './workplace.ts';
+import { isAdmin, isManager, isOwner, isPlanner, managesCompany } from './workplace.ts';
 
 type Entry = [address: string, name: string, isAllowed: () => boolean];
 
 const { pages } = text;
 const everybody = () => true;
 
-/** A section has the name of the first page that the visitor may use. Its pages are tabs. */
+const ONLINE: Entry[] = [
+  ['/staff/shop', pages.shop, isOwner],
+  ['/staff/web-site', pages.webSite, isPlanner],
+  ['/staff/news', pages.news, managesCompany],
+  ['/staff/webhooks', pages.webhooks, isPlanner],
+  ['/staff/keys', pages.keys, managesCompany],
+];
+
+/** The pages of a section are tabs. */
 const SECTIONS: Entry[][] = [
   [['/staff', pages.overview, everybody]],
   [['/staff/till', pages.till, everybody]],
@@ -28,10 +36,9 @@ const SECTIONS: Entry[][] = [
     ['/staff/team', pages.team, isOwner],
     ['/staff/users', pages.users, isAdmin],
     ['/staff/policy', pages.policy, isAdmin],
-    ['/staff/keys', pages.keys, isAdmin],
     ['/staff/audit', pages.audit, isManager],
   ],
-  [['/staff/shop', pages.shop, isOwner]],
+  ONLINE,
   [
     ['/staff/settings', pages.settings, isPlanner],
     ['/staff/devices', pages.devices, isPlanner],
@@ -59,3 +66,7 @@ export const sections = (here: string): Link[][] =>
         isHere: here === address || (address !== '/staff' && here.startsWith(`${address}/`)),
       })),
   ).filter(section => section.length);
+
+/** A section has the name of the first page that the visitor may use, unless no page stands for the others. */
+export const sectionName = ([first]: Link[]): string =>
+  ONLINE.some(([address]) => address === first!.address) ? text.online : first!.name;

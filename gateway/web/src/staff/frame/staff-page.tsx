@@ -12,7 +12,7 @@ import { mount, setTitle } from '../../ui/mount.tsx';
 import { ProblemPage } from '../../ui/problem.tsx';
 import { SignedIn } from '../../ui/signed-in.tsx';
 import { setPageCurrency } from '../../ui/time.ts';
-import { type Link, sections } from './menu.ts';
+import { type Link, sectionName, sections } from './menu.ts';
 import { Search } from './search.tsx';
 import { isStaff, mayAddCinemas, useWorkplace, type Workplace } from './workplace.ts';
 
@@ -109,7 +109,7 @@ function Frame({ wide, content }: { wide: boolean; content: Content }) {
         </button>
         <Links
           label={text.navigation}
-          links={menu.map(section => ({ ...section[0]!, isHere: section === tabs }))}
+          links={menu.map(section => ({ ...section[0]!, name: sectionName(section), isHere: section === tabs }))}
           class="sidebar"
         />
       </div>

@@ -5,6 +5,7 @@ export const staff: typeof en = {
   navigation: 'Seiten für das Personal',
   menu: 'Menü',
   sections: 'Bereiche',
+  online: 'Online',
   pages: {
     overview: 'Übersicht',
     till: 'Kasse',
@@ -25,6 +26,9 @@ export const staff: typeof en = {
     health: 'Systemzustand',
     audit: 'Protokoll',
     shop: 'Shop',
+    webSite: 'Website',
+    news: 'Newsletter',
+    webhooks: 'Webhooks',
     settings: 'Einstellungen',
     cinemas: 'Kinos',
     devices: 'Geräte',

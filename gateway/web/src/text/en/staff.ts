@@ -6,6 +6,7 @@ export const staff = {
   navigation: 'Staff pages',
   menu: 'Menu',
   sections: 'Sections',
+  online: 'Online',
   pages: {
     overview: 'Overview',
     till: 'Till',
@@ -26,6 +27,9 @@ export const staff = {
     health: 'Health',
     audit: 'Audit log',
     shop: 'Shop',
+    webSite: 'Web site',
+    news: 'Newsletter',
+    webhooks: 'Webhooks',
     settings: 'Settings',
     cinemas: 'Cinemas',
     devices: 'Devices',
