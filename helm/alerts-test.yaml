@@ -182,6 +182,12 @@ tests:
       - { eval_time: 20m, alertname: AuditStuck, exp_alerts: [{ exp_labels: { region: eu, severity: ticket } }] }
   - interval: 1m
     input_series:
+      - { series: 'marquee_events_oldest_seconds{region="eu"}', values: "1x10 900+60x20" }
+    alert_rule_test:
+      - { eval_time: 9m, alertname: EventsStuck, exp_alerts: [] }
+      - { eval_time: 20m, alertname: EventsStuck, exp_alerts: [{ exp_labels: { region: eu, severity: ticket } }] }
+  - interval: 1m
+    input_series:
       - { series: 'marquee_gateway_shed_total{region="eu",lane="selling"}', values: "0x10 0+5x20" }
       - { series: 'marquee_gateway_shed_by_lag_total{region="eu",lane="selling"}', values: "0x40" }
       - { series: 'marquee_gateway_connections_refused_total{region="eu"}', values: "0x40" }
@@ -227,6 +233,13 @@ tests:
     alert_rule_test:
       - { eval_time: 9m, alertname: MailStuck, exp_alerts: [] }
       - { eval_time: 20m, alertname: MailStuck, exp_alerts: [{ exp_labels: { severity: ticket } }] }
+  - interval: 1m
+    input_series:
+      - { series: "marquee_webhook_oldest_seconds", values: "3000+60x20 0x5" }
+    alert_rule_test:
+      - { eval_time: 12m, alertname: WebhooksStuck, exp_alerts: [] }
+      - { eval_time: 20m, alertname: WebhooksStuck, exp_alerts: [{ exp_labels: { severity: ticket } }] }
+      - { eval_time: 22m, alertname: WebhooksStuck, exp_alerts: [] }
   - interval: 1m
     input_series:
       - { series: 'marquee_sender_refusals_total{channel="mail"}', values: "0x10 1x30" }

@@ -12,6 +12,7 @@ pub mod brand;
 pub mod catalogue;
 pub mod config;
 pub mod email;
+pub mod events;
 pub mod feed;
 pub mod guests;
 pub mod http;

@@ -21,3 +21,8 @@ pub mod audit {
 pub mod notices {
     include!("../proto/generated/marquee.notices.v1.rs");
 }
+
+#[allow(clippy::all, reason = "generated code; the lints it triggers differ by version")]
+pub mod events {
+    include!("../proto/generated/marquee.events.v1.rs");
+}

@@ -241,12 +241,17 @@ const TABLE: &[Route] = &[
     any("/v1/users/{id}/{*rest}", Global),
     any("/v1/companies", Global),
     any("/v1/companies/{id}", Global),
+    any("/v1/companies/{id}/consents", Global).reads(Report),
     any("/v1/companies/{id}/{*rest}", Global),
     any("/v1/health", Global),
     any("/v1/mail", Global),
     any("/v1/mail/test", Global),
+    any("/v1/webhook-endpoints", Global),
+    any("/v1/webhook-endpoints/{id}", Global),
+    any("/v1/webhook-endpoints/{id}/{*rest}", Global),
     any("/v1/policies", Global),
     any("/v1/audit", Global).reads(Report),
+    any("/v1/events", Global).reads(Report),
     // The catalogue is written globally and read from each region's copy, with that region's posters and shows.
     any("/v1/movies/import", Global).streamed_body(64 * 1024 * 1024),
     get("/v1/movies", Home),
@@ -264,6 +269,8 @@ const TABLE: &[Route] = &[
     get("/v1/cinemas", Home).near(Near::AllRegions),
     any("/v1/cinemas", Region),
     any("/v1/cinemas/{id}", Home),
+    get("/v1/cinemas/{id}/feed.json", Gateway),
+    get("/v1/cinemas/{id}/feed.ics", Gateway),
     any("/v1/cinemas/{id}/halls", Home),
     any("/v1/cinemas/{id}/check-ins", Home).writes(Sell),
     any("/v1/cinemas/{id}/programme", Home).optional_keys(&[("POST", "programme")]),
@@ -346,6 +353,12 @@ const TABLE: &[Route] = &[
     get("/problems", Gateway),
     get("/problems/{code}", Gateway),
 ];
+
+/// Whether the path is that of the widget or a feed, which pages of any origin may read and any cache may keep.
+pub fn is_for_any_site(path: &str) -> bool {
+    let below_cinema = path.strip_prefix("/v1/cinemas/").and_then(|rest| rest.split_once('/'));
+    path == "/widget.js" || matches!(below_cinema, Some((_, "feed.json" | "feed.ics")))
+}
 
 /// The parameter of a path that may select its destination.
 pub fn subject<'v>(parameters: &matchit::Params<'_, 'v>) -> Option<&'v str> {

@@ -14,6 +14,7 @@ mod config;
 mod customers;
 mod database_contact;
 mod db;
+mod events;
 mod fault;
 mod feed;
 mod gifts;
@@ -38,6 +39,7 @@ mod sms;
 mod start;
 mod throttle;
 mod upkeep;
+mod webhooks;
 
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
@@ -45,6 +47,7 @@ use std::time::Duration;
 use common::http::{Edge, Port, bind, with_edge};
 use common::ops::{Dependency, Health};
 use common::proto::audit::audit_log_server::AuditLogServer;
+use common::proto::events::events_server::EventsServer;
 use common::proto::feed::companies_server::CompaniesServer;
 use common::proto::feed::customers_server::CustomersServer;
 use common::proto::feed::feed_server::FeedServer;
@@ -67,6 +70,7 @@ pub use passwords::Argon2Config;
 pub use policy::rights::PERMISSIONS;
 pub use routes::{PERMISSIONS as ROUTES, document};
 pub use sms::SmsConfig;
+pub use webhooks::WebhooksConfig;
 
 use crate::app::App;
 use crate::database_contact::DatabaseContact;
@@ -119,6 +123,8 @@ async fn serve(config: Config, needs: [Dependency; 3], stop: CancellationToken) 
     ));
     tasks.spawn(upkeep::run(app.clone(), inner.clone()));
     tasks.spawn(customers::index(app.clone(), inner.clone()));
+    tasks.spawn(webhooks::sender::run(app.clone(), inner.clone()));
+    tasks.spawn(webhooks::upkeep::run(app.clone(), inner.clone()));
     let (mail_enabled, sms_enabled) = (transport.is_some(), sms_provider.is_some());
     if let Some(transport) = transport.clone() {
         tasks.spawn(mail::sender::run_orders(app.clone(), transport, inner.clone()));
@@ -142,6 +148,7 @@ async fn serve(config: Config, needs: [Dependency; 3], stop: CancellationToken) 
         .add_service(CompaniesServer::new(companies::regions::Server { app: app.clone(), tls: tls.clone() }))
         .add_service(CustomersServer::new(customers::Server { app: app.clone(), tls: tls.clone() }))
         .add_service(AuditLogServer::new(audit))
+        .add_service(EventsServer::new(events::regions::Server { pool: app.pool.clone(), tls: tls.clone() }))
         .add_service(GiftsServer::new(gifts::Server { app: app.clone(), tls: tls.clone(), mail_enabled }))
         .add_service(GuestsServer::new(guests))
         .add_service(NoticesServer::new(notices))
@@ -183,9 +190,11 @@ pub fn problem_codes() -> Vec<common::ProblemCode> {
         problems::CODES,
         accounts::problems::CODES,
         companies::problems::CODES,
+        events::CODES,
         movies::problems::CODES,
         tables::CODES,
         policy::problems::CODES,
+        webhooks::CODES,
     ]
     .concat()
 }

@@ -17,10 +17,11 @@ use crate::accounts::{
 };
 use crate::app::App;
 use crate::companies::invitations::{accept as invited, manage as invitations};
-use crate::companies::{handlers as companies, membership, shop, team};
+use crate::companies::{handlers as companies, membership, shop, subscribers, team};
 use crate::mail::trial;
 use crate::movies::{handlers as movies, import};
 use crate::policy::handlers as policies;
+use crate::webhooks::{deliveries, manage as webhooks};
 use crate::{audit, jwks};
 
 pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
@@ -45,9 +46,9 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/auth/invitations/read", Public),
     ("POST", "/v1/auth/invitations/accept", SignedIn),
     ("POST", "/v1/auth/invitations/sign-up", Public),
-    ("GET", "/v1/auth/api-keys", Role("api_key", "read")),
-    ("POST", "/v1/auth/api-keys", Role("api_key", "write")),
-    ("DELETE", "/v1/auth/api-keys/{id}", Role("api_key", "write")),
+    ("GET", "/v1/auth/api-keys", RoleInBody("api_key", "read")),
+    ("POST", "/v1/auth/api-keys", RoleInBody("api_key", "write")),
+    ("DELETE", "/v1/auth/api-keys/{id}", RoleInBody("api_key", "write")),
     ("GET", "/v1/me", SignedIn),
     ("PATCH", "/v1/me", SignedIn),
     ("DELETE", "/v1/me", SignedIn),
@@ -76,6 +77,7 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("PATCH", "/v1/companies/{id}", Role("company", "write")),
     ("GET", "/v1/companies/{id}/shop", Role("company", "read")),
     ("PUT", "/v1/companies/{id}/shop", Role("company", "write")),
+    ("GET", "/v1/companies/{id}/consents", Role("consent", "read")),
     ("GET", "/v1/companies/{id}/team", Role("team", "read")),
     ("PUT", "/v1/companies/{id}/team/{user}", Role("team", "write")),
     ("DELETE", "/v1/companies/{id}/team/{user}", Role("team", "write")),
@@ -91,6 +93,16 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/policies", Role("policy", "write")),
     ("DELETE", "/v1/policies", Role("policy", "write")),
     ("GET", "/v1/audit", EitherRoleInBody(["audit", "cinema_audit"], "read")),
+    ("GET", "/v1/events", RoleInBody("event", "read")),
+    ("GET", "/v1/webhook-endpoints", RoleInBody("webhook", "read")),
+    ("POST", "/v1/webhook-endpoints", RoleInBody("webhook", "write")),
+    ("GET", "/v1/webhook-endpoints/{id}", RoleInBody("webhook", "read")),
+    ("PATCH", "/v1/webhook-endpoints/{id}", RoleInBody("webhook", "write")),
+    ("DELETE", "/v1/webhook-endpoints/{id}", RoleInBody("webhook", "write")),
+    ("POST", "/v1/webhook-endpoints/{id}/secret", RoleInBody("webhook", "write")),
+    ("POST", "/v1/webhook-endpoints/{id}/test", RoleInBody("webhook", "write")),
+    ("GET", "/v1/webhook-endpoints/{id}/deliveries", RoleInBody("webhook", "read")),
+    ("POST", "/v1/webhook-endpoints/{id}/deliveries/{event_id}/resend", RoleInBody("webhook", "write")),
     ("POST", "/v1/movies", EitherRoleInBody(["movie", "show"], "write")),
     ("POST", "/v1/movies/import", EitherRoleInBody(["movie", "show"], "write")),
     ("PATCH", "/v1/movies/{id}", EitherRoleInBody(["movie", "show"], "write")),
@@ -136,6 +148,7 @@ fn documented() -> OpenApiRouter<App> {
         .routes(routes!(companies::list, companies::create))
         .routes(routes!(companies::get, companies::update))
         .routes(routes!(shop::handlers::get, shop::handlers::replace))
+        .routes(routes!(subscribers::export))
         .routes(routes!(team::list))
         .routes(routes!(team::set_roles, team::remove))
         .routes(routes!(team::reset_second_factor))
@@ -149,9 +162,16 @@ fn documented() -> OpenApiRouter<App> {
         .routes(routes!(membership::leave))
         .routes(routes!(policies::list, policies::add, policies::remove))
         .routes(routes!(audit::handlers::list))
+        .routes(routes!(crate::events::list::list))
         .routes(routes!(crate::health::read))
         .routes(routes!(trial::read))
         .routes(routes!(trial::send))
+        .routes(routes!(webhooks::list, webhooks::create))
+        .routes(routes!(webhooks::get, webhooks::update, webhooks::delete))
+        .routes(routes!(webhooks::rotate))
+        .routes(routes!(deliveries::test))
+        .routes(routes!(deliveries::list))
+        .routes(routes!(deliveries::resend))
         .routes(routes!(jwks::jwks))
         .routes(routes!(movies::create))
         .routes(routes!(movies::update, movies::delete))

@@ -27,6 +27,7 @@ async fn round(app: &App) -> anyhow::Result<()> {
     let mails = outbox::purge(&db).await? + tokens::purge(&db).await? + codes::purge(&db).await?;
     let attempts = throttle::purge(&db).await? + message_limits::purge(&db).await?;
     let invitations = invitations::store::purge(&db).await?;
+    crate::events::purge(&db).await?;
     accounts::store::fill_search_keys(&db).await?;
     accounts::login_keys::fill(&db).await?;
     if revocations + sessions + mails + attempts + invitations > 0 {

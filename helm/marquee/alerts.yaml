@@ -138,6 +138,11 @@ groups:
         for: 5m
         labels: { severity: ticket }
         annotations: { summary: "Lines for the audit log stay in {{ $labels.region }}" }
+      - alert: EventsStuck
+        expr: max by (region) (marquee_events_oldest_seconds) > 900
+        for: 5m
+        labels: { severity: ticket }
+        annotations: { summary: "Events for other systems stay in {{ $labels.region }}" }
       - alert: Overloaded
         # The range is shorter than `for`. Otherwise one rejected request would page.
         expr: |
@@ -182,6 +187,11 @@ groups:
         for: 1m
         labels: { severity: ticket }
         annotations: { summary: "The provider refuses our messages ({{ $labels.channel }}); they wait" }
+      - alert: WebhooksStuck
+        expr: max(marquee_webhook_oldest_seconds) > 3600
+        for: 5m
+        labels: { severity: ticket }
+        annotations: { summary: "An event has waited for a webhook endpoint for {{ $value | humanizeDuration }}" }
       - alert: MailStuck
         expr: max(marquee_mail_oldest_seconds) > 900
         for: 5m

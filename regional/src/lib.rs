@@ -22,6 +22,7 @@ pub mod config;
 mod contacts;
 mod devices;
 mod door;
+mod events;
 mod exchanges;
 pub mod feature;
 pub mod forward;

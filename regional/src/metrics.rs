@@ -21,6 +21,8 @@ pub struct Metrics {
     books_wrong: IntGaugeVec,
     owed: IntGaugeVec,
     pub audit: AuditMetrics,
+    pub events_waiting: IntGauge,
+    pub events_oldest_secs: IntGauge,
     /// Shows whose read models were behind their journals at the last sweep.
     pub projection_behind: IntGauge,
     /// Shows whose read models an earlier release wrote.
@@ -124,6 +126,11 @@ impl Metrics {
                 oldest_secs: audit_oldest_secs,
                 refused: gauge("marquee_audit_refused", "Invalid lines that the audit log refused.")?,
             },
+            events_waiting: gauge("marquee_events_waiting", "Events that wait to be sent to global.")?,
+            events_oldest_secs: gauge(
+                "marquee_events_oldest_seconds",
+                "How long the oldest event has waited to be sent to global.",
+            )?,
             projection_behind: gauge(
                 "marquee_projection_shows_behind",
                 "Shows whose read models were behind their journals at the last sweep.",

@@ -59,11 +59,11 @@ pub(crate) struct Span {
     pub after: u64,
     pub upto: u64,
     pub touched: Touched,
-    /// The entries' groups for the audit log.
+    /// The entries' groups for audit lines, notices and published events.
     pub audited: Vec<PositionedRecord>,
 }
 
-/// A command's group of events that may result in audit lines or notices, with its position in the journal.
+/// A command's group of events that may result in audit lines, notices or published events, with its position in the journal.
 #[derive(Clone, Debug)]
 pub struct PositionedRecord {
     pub seq: u64,
@@ -331,7 +331,8 @@ impl Touched {
     }
 }
 
-/// Selects the groups of an entry that may result in audit lines and, if `notices` is set, in notices to customers.
+/// Selects the groups of an entry that may result in audit lines, in events for other systems and, if `notices` is set, in
+/// notices to customers.
 pub fn relevant_records<'a>(
     seq: u64,
     groups: impl IntoIterator<Item = &'a CommandRecord>,
@@ -342,14 +343,42 @@ pub fn relevant_records<'a>(
     };
     let causes_notices =
         move |group: &CommandRecord| notices && group.events.iter().any(|event| event.facts().causes_notices);
-    let relevant =
-        groups.into_iter().enumerate().filter(move |(_, group)| is_audited(group) || causes_notices(group));
+    let relevant = groups.into_iter().enumerate().filter(move |(_, group)| {
+        group.events.iter().any(is_published) || is_audited(group) || causes_notices(group)
+    });
     relevant.map(move |(index, group)| PositionedRecord {
         seq,
         index,
         group: group.clone(),
         causes_notices: causes_notices(group),
     })
+}
+
+/// Whether `events` may tell other systems of it.
+fn is_published(event: &Event) -> bool {
+    matches!(
+        event,
+        Event::KeptForCounter { .. }
+            | Event::Lapsed { .. }
+            | Event::TicketsImported { .. }
+            | Event::SeatsMoved { .. }
+            | Event::Reseated { .. }
+            | Event::ItemsCanceled { .. }
+            | Event::Canceled { .. }
+            | Event::PaymentCompleted { .. }
+            | Event::PartPaid { .. }
+            | Event::PaymentUnclaimed { .. }
+            | Event::PaymentFailed { .. }
+            | Event::PaymentDisputed { .. }
+            | Event::RefundStarted { .. }
+            | Event::MoneyReturned { .. }
+            | Event::RefundCompleted { .. }
+            | Event::RefundFailed { .. }
+            | Event::RefundedManually { .. }
+            | Event::CashOwed { .. }
+            | Event::HandoutReversed { .. }
+            | Event::CheckedIn { .. }
+    ) || event.facts().touches_show
 }
 
 /// Marks an object as touched. An object that was created stays new, whatever happens to it later.

@@ -300,10 +300,14 @@ global_id!(/// A company that runs cinemas.
     CompanyId, "cmp");
 global_id!(/// An invitation to join a company's team.
     InvitationId, "inv");
+global_id!(/// A URL that receives webhooks.
+    WebhookId, "whk");
 global_id!(/// A film of the catalogue.
     MovieId, "mov");
 global_id!(/// An entry of the audit log.
     AuditId, "aud");
+global_id!(/// Something that has happened, as other systems are told.
+    EventId, "evt");
 global_id!(/// The days on which a cinema mails its return to a distributor.
     ReturnScheduleId, "rts");
 global_id!(/// An enrolled till or scanner.

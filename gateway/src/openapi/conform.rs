@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::json::{METHODS, entries};
 
 /// The groups of the API's calls. A tag that is not listed here appears without a description.
-const TAGS: [(&str, &str); 17] = [
+const TAGS: &[(&str, &str)] = &[
     ("auth", "Sign-up, access tokens, sessions and passwords"),
     ("accounts", "The caller's own account, and other accounts for administrators"),
     ("policy", "Which role may do what"),
@@ -24,6 +24,8 @@ const TAGS: [(&str, &str); 17] = [
     ("shifts", "Cash at the counter"),
     ("devices", "Enrolled tills and scanners, and the PINs of cashiers"),
     ("reports", "What a cinema has sold"),
+    ("events", "What has happened to orders, payments, refunds, admissions and shows"),
+    ("webhooks", "The URLs to which events are posted, and their deliveries"),
     ("regions", "The regions, and the one that serves the caller"),
     ("operators", "For the operators of the platform"),
 ];
@@ -123,7 +125,7 @@ fn describe_other_formats(content: &mut Value) {
 /// Removes the schemas that no operation refers to, directly or through other schemas.
 pub fn remove_unused_schemas(document: &mut Value) {
     let mut used = BTreeSet::new();
-    let mut found = references(&document["paths"]);
+    let mut found = [references(&document["paths"]), references(&document["webhooks"])].concat();
     while let Some(name) = found.pop() {
         if used.insert(name.clone()) {
             found.extend(references(&document["components"]["schemas"][&name]));

@@ -35,8 +35,8 @@ pub fn merge(own: Value, mut global: Value, mut regional: Value, codes: &Catalog
     let is_regional = |target| !matches!(target, Target::Global | Target::Gateway);
     adopt_paths(&mut merged, &regional, is_regional);
     describe_merged_lists(&mut merged);
-    merged["components"]["securitySchemes"]["bearer"] =
-        json!({"type": "http", "scheme": "bearer", "bearerFormat": "JWT"});
+    merged["components"]["securitySchemes"]["bearer"] = json!({"type": "http", "scheme": "bearer", "description": "An access token, or an API key (`mk_live_…`)."});
+    super::webhooks::add(&mut merged);
     conform(&mut merged);
     examples::add_missing(&mut merged, codes);
     remove_unused_schemas(&mut merged);

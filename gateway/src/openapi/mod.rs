@@ -7,6 +7,7 @@ mod conform;
 mod examples;
 mod json;
 mod merge;
+mod webhooks;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -27,6 +28,7 @@ use tokio_util::sync::CancellationToken;
 use utoipa::OpenApi;
 
 use crate::app::{App, Gateway};
+use crate::pages::feeds;
 use crate::upstream::{OutgoingRequest, Upstream};
 use crate::{fanout, regions};
 
@@ -47,7 +49,8 @@ const MAX_DOCUMENT_BYTES: usize = 16 * 1024 * 1024;
         contact(name = "The operator of this platform"),
     ),
     servers((url = "/")),
-    paths(regions::list, regions::nearest, fanout::reservations, fanout::payments, fanout::owed_money, serve),
+    paths(regions::list, regions::nearest, fanout::reservations, fanout::payments, fanout::owed_money, serve,
+          feeds::json, feeds::calendar),
     components(schemas(common::problem::ProblemDetails, common::problem::FieldError)),
 )]
 struct OwnApi;

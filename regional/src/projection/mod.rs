@@ -306,9 +306,9 @@ impl Projector {
             }
             None
         });
-        if let Some(upto) = unaudited {
-            let span = self.read_span(show, before, upto).await?;
-            handle.read(|state| chunk.rows.add_messages(state, &span.audited));
+        if let Some(state) = unaudited {
+            let span = self.read_span(show, before, state.seq).await?;
+            chunk.rows.add_messages(&state, &span.audited);
         }
         Ok(())
     }
@@ -462,16 +462,16 @@ impl Projector {
 }
 
 impl Chunk {
-    /// Adds a show. Returns the position up to which the journal must be read for audit lines, or `None` if the
-    /// pending changes contain them all.
-    fn add(&mut self, state: &Show, before: u64, pending: Pending, is_rewrite: bool) -> Option<u64> {
+    /// Adds a show. If the pending changes lack some of its messages, returns a copy of the state, up to which the journal
+    /// must be read: the leader's own moves on meanwhile.
+    fn add(&mut self, state: &Show, before: u64, pending: Pending, is_rewrite: bool) -> Option<Show> {
         // The pending changes are sufficient only if they continue the projected position without a gap. Otherwise
         // all rows of the show are written.
         let span = pending.span.as_ref().filter(|span| span.after <= before);
         if let Some(span) = span {
             self.rows.add_messages(state, span.audited.iter().filter(|audited| audited.seq > before));
         }
-        let unaudited = (span.is_none() && state.seq > before).then_some(state.seq);
+        let unaudited = (span.is_none() && state.seq > before).then(|| state.clone());
         let touched = span.filter(|_| before > 0 && !is_rewrite).map(|span| &span.touched);
         let exact = span.is_some_and(|span| span.after == before);
         self.rows.add(state, before, touched, exact);

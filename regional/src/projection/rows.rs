@@ -42,6 +42,8 @@ pub(super) struct Rows {
     pub audit_lines: Vec<(ShowId, Line)>,
     /// Notices to customers.
     pub notices: Vec<(ShowId, Notice)>,
+    /// Events for other systems.
+    pub events: Vec<(ShowId, common::proto::events::Event)>,
 }
 
 /// A show's projected position, and the values that every reservation changes.
@@ -140,7 +142,7 @@ impl Rows {
             + self.movements.iter().map(MovementRows::len).sum::<usize>()
     }
 
-    /// Adds the audit lines and notices of some groups. `show` is the state after the groups, or any later state.
+    /// Adds the audit lines, notices and events of some entries. `show` is the state after the last of them.
     pub fn add_messages<'a>(&mut self, show: &Show, audited: impl IntoIterator<Item = &'a PositionedRecord>) {
         let id = show.plan.facts.show;
         let records: Vec<&PositionedRecord> = audited.into_iter().collect();
@@ -148,6 +150,7 @@ impl Rows {
             self.audit_lines.extend(audit::lines(show, audited).into_iter().map(|line| (id, line)));
         }
         self.notices.extend(notices::notices(show, &records).into_iter().map(|notice| (id, notice)));
+        self.events.extend(crate::events::events(show, &records).into_iter().map(|event| (id, event)));
     }
 
     /// Adds the rows of the objects in `touched`, or of the whole show. `exact`: `touched` covers exactly the entries
@@ -263,6 +266,7 @@ impl Rows {
         self.used_cancellations.retain(|row| keep(row.reservation.show()));
         self.audit_lines.retain(|(show, _)| keep(*show));
         self.notices.retain(|(show, _)| keep(*show));
+        self.events.retain(|(show, _)| keep(*show));
     }
 }
 

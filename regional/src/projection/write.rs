@@ -71,6 +71,8 @@ impl Rows {
         let notices: Vec<Notice> =
             std::mem::take(&mut self.notices).into_iter().map(|(_, notice)| notice).collect();
         notices::put(transaction, &notices).await?;
+        let events = std::mem::take(&mut self.events).into_iter().map(|(_, event)| event).collect();
+        crate::events::put(transaction, events).await?;
         Ok(claimed)
     }
 

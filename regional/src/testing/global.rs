@@ -1,9 +1,10 @@
-//! A fake of `global`: its feed and its audit log. `companies`, `customers` and `notices` add the other services.
+//! A fake of `global`: its feed and its audit log. `companies`, `customers`, `events` and `notices` add the other services.
 
 use std::sync::{Arc, Mutex};
 
 use common::proto::audit::audit_log_server::{AuditLog, AuditLogServer};
 use common::proto::audit::{Line, TellReply, TellRequest};
+use common::proto::events::events_server::EventsServer;
 use common::proto::feed::companies_server::CompaniesServer;
 use common::proto::feed::customers_server::CustomersServer;
 use common::proto::feed::feed_server::{Feed, FeedServer};
@@ -46,6 +47,7 @@ pub(super) struct FeedState {
     pub confirmations: Mutex<Vec<ConfirmationRequest>>,
     pub returns: Mutex<Vec<ReturnRequest>>,
     pub loses_return_reply: Mutex<bool>,
+    pub events: Mutex<super::events::StoredEvents>,
 }
 
 /// The audit lines received, and how the audit log responds.
@@ -69,6 +71,7 @@ impl FakeGlobal {
             .add_service(CompaniesServer::new(FeedService(inner.clone())))
             .add_service(CustomersServer::new(FeedService(inner.clone())))
             .add_service(AuditLogServer::new(FeedService(inner.clone())))
+            .add_service(EventsServer::new(FeedService(inner.clone())))
             .add_service(NoticesServer::new(FeedService(inner.clone())))
             .serve_with_incoming_shutdown(TcpListenerStream::new(listener), stop.clone().cancelled_owned());
         tokio::spawn(server);
@@ -100,8 +103,8 @@ impl FakeGlobal {
 
 impl Drop for FakeGlobal {
     fn drop(&mut self) {
-        // This is the last handle: the five services hold the other references to the state.
-        if Arc::strong_count(&self.inner) <= 6 {
+        // This is the last handle: the six services hold the other references to the state.
+        if Arc::strong_count(&self.inner) <= 7 {
             self.stop.cancel();
             self.cut();
         }

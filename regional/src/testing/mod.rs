@@ -6,6 +6,7 @@
 pub mod box_office;
 mod companies;
 mod customers;
+mod events;
 mod global;
 mod no_provider;
 mod notices;
