@@ -62,6 +62,16 @@ pub fn cors(config: &Config, app: App) -> Option<CorsLayer> {
     Some(layer)
 }
 
+/// Takes the place of [`cors`] for the widget and the feeds. Its headers are the same for every request.
+pub fn cors_for_any_site() -> CorsLayer {
+    CorsLayer::new()
+        .allow_origin(AllowOrigin::any())
+        .allow_methods([Method::GET])
+        .allow_headers([header::IF_NONE_MATCH, header::CACHE_CONTROL])
+        .expose_headers([header::ETAG, header::RETRY_AFTER])
+        .max_age(std::time::Duration::from_secs(MAX_AGE_SECS))
+}
+
 /// The origins of the other regions' gateways, whose operator pages call this one when their own gateway fails.
 fn other_gateways(app: &App) -> impl Iterator<Item = String> {
     let own = origin(&app.directory.own_region().gateway_url);

@@ -16,18 +16,18 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::{MethodFilter, get};
 use common::Problem;
 use common::http::{Edge, REGION, RequestContext, with_edge};
-use http::{HeaderValue, Method};
+use http::{HeaderValue, Method, StatusCode};
 use tower::{Layer, ServiceExt};
 use tower_http::cors::CorsLayer;
 
 use crate::app::App;
-use crate::browser::cors;
+use crate::browser::{cors, cors_for_any_site};
 use crate::config::Config;
 use crate::identity::Caller;
 use crate::pages::Pages;
-use crate::proxy::{AnsweredBy, RequestInfo, forward, proxy};
+use crate::proxy::{AnsweredBy, RequestInfo, forward, key_exchange, proxy};
 use crate::routes::{self, Near, Post};
-use crate::{developer_pages, fanout, limits, nearest, openapi, pages, regions, sessions};
+use crate::{api_keys, developer_pages, fanout, limits, nearest, openapi, pages, regions, sessions};
 
 /// The average delay of a rejection because of the gateway's own lag.
 const REJECTION_DELAY: Duration = Duration::from_millis(500);
@@ -38,6 +38,7 @@ pub struct PublicApi {
     /// The patterns of the paths that are forwarded to a service.
     proxied: matchit::Router<&'static str>,
     own: Router,
+    cors_for_any_site: CorsLayer,
     cors: Option<CorsLayer>,
 }
 
@@ -51,10 +52,16 @@ impl PublicApi {
         let own = with_edge(own_routes(app.clone(), &pages), edge.clone())
             .layer(middleware::from_fn_with_state(pages, pages::not_found));
         let cors = cors(config, app.clone());
-        Ok(Self { app, edge, proxied, own, cors })
+        Ok(Self { app, edge, proxied, own, cors_for_any_site: cors_for_any_site(), cors })
     }
 
-    pub async fn handle(&self, request: Request, peer: SocketAddr) -> Response {
+    pub async fn handle(&self, mut request: Request, peer: SocketAddr) -> Response {
+        if routes::is_for_any_site(request.uri().path()) {
+            request.extensions_mut().insert(ConnectInfo(peer));
+            let Ok(response) =
+                Box::pin(self.cors_for_any_site.layer(self.own.clone()).oneshot(request)).await;
+            return response;
+        }
         let Some(cors) = &self.cors else { return self.route(request, peer).await };
         // The layer answers preflight requests itself.
         let inner =
@@ -178,9 +185,17 @@ async fn with_limits<F: Future<Output = Response>>(
     app: &App,
     peer: SocketAddr,
     pattern: &str,
-    request: Request,
+    mut request: Request,
     run: impl FnOnce(Request, Caller) -> F,
 ) -> Response {
+    // The token endpoint takes no bearer token, and has 401s of its own.
+    let key_fault = match api_keys::take(request.headers_mut()).filter(|_| pattern != key_exchange::PATH) {
+        // Boxed, so that the future of every other request stays small.
+        Some(key) => {
+            Box::pin(api_keys::authorize(app, key, peer, request.headers_mut())).await.err().map(Box::new)
+        }
+        None => None,
+    };
     let caller = Caller::of(peer, request.headers(), &app.trusted_proxies, &app.authority);
     let (class, cost) = routes::class_and_cost(request.method(), pattern, request.uri().query());
     let lane = class.lane(caller.is_staff);
@@ -191,12 +206,20 @@ async fn with_limits<F: Future<Output = Response>>(
         return overloaded().into_response();
     }
     let decision = app.rate_limiter.check(class, cost, &caller).await;
+    // A cache would show one caller's limits to all.
+    let is_shared = decision.allowed && routes::is_for_any_site(pattern);
     let mut response = if decision.allowed {
         run(request, caller).await
     } else {
         limits::too_many_requests(&decision).into_response()
     };
-    limits::add_headers(response.headers_mut(), class, &decision);
+    if !is_shared {
+        // Only the service knows whether the route needs a caller.
+        if let Some(fault) = key_fault.filter(|_| response.status() == StatusCode::UNAUTHORIZED) {
+            response = (*fault).into_response();
+        }
+        limits::add_headers(response.headers_mut(), class, &decision);
+    }
     response
 }
 

@@ -1,7 +1,7 @@
-"""Reads a mail, PDF, screenshot or pass from standard input with tools that share no code with the platform.
+"""Reads a mail, PDF, calendar, screenshot or pass from standard input with tools that share no code with the platform.
 
-Usage: read.py mail|pdf|picture, or read.py apple|google FOLDER with the files of wallet-keys. Prints what it found as JSON,
-and fails if a structure or a signature is wrong.
+Usage: read.py mail|pdf|picture|programme, or read.py apple|google FOLDER with the files of wallet-keys.
+Prints what it found as JSON, and fails if a structure or a signature is wrong.
 """
 
 import base64
@@ -39,12 +39,21 @@ def pdf(data):
     ]
 
 
-def calendar(data):
+def programme(data):
     assert all(len(line) <= 75 for line in data.split(b"\r\n")), data
-    (event,) = icalendar.Calendar.from_ical(data).walk("VEVENT")
+    return [entry(event) for event in icalendar.Calendar.from_ical(data).walk("VEVENT")]
+
+
+def entry(event):
     assert not event.errors, event.errors
     times = {name: event[name].dt.isoformat() for name in ("dtstart", "dtend")}
-    return times | {name: event[name] for name in ("uid", "summary", "location", "sequence")}
+    optional = {name: event[name] for name in ("status", "url") if name in event}
+    return times | optional | {name: event[name] for name in ("uid", "summary", "location", "sequence")}
+
+
+def calendar(data):
+    (event,) = programme(data)
+    return event
 
 
 def mail(data):
@@ -102,5 +111,5 @@ def google(data, folder):
 
 
 if __name__ == "__main__":
-    reader = {one.__name__: one for one in (mail, pdf, picture, apple, google)}[sys.argv[1]]
+    reader = {one.__name__: one for one in (mail, pdf, picture, programme, apple, google)}[sys.argv[1]]
     print(json.dumps(reader(sys.stdin.buffer.read(), *map(Path, sys.argv[2:]))))

@@ -1,8 +1,11 @@
 //! Keeps rendered pages for a few seconds, so that a rush on one page costs its API calls once.
 
 use std::collections::HashMap;
+use std::convert::Infallible;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
+
+use futures::FutureExt;
 
 use super::{Key, Page};
 
@@ -25,14 +28,24 @@ impl Cache {
 
     /// If the caller that renders the page goes away, the next one renders it.
     pub async fn get_or_render(&self, key: Key, render: impl Future<Output = Page>) -> Arc<Page> {
-        let Some(entry) = self.entry(key) else { return render.await.into() };
+        let Ok(page) = self.get_or_try(key, render.map(Ok::<_, Infallible>)).await;
+        page
+    }
+
+    /// An error is not kept, since it may concern only this caller.
+    pub async fn get_or_try<E>(
+        &self,
+        key: Key,
+        render: impl Future<Output = Result<Page, E>>,
+    ) -> Result<Arc<Page>, E> {
+        let Some(entry) = self.entry(key) else { return render.await.map(Arc::new) };
         let mut entry = entry.lock().await;
         match &*entry {
-            Some((rendered_at, page)) if rendered_at.elapsed() < self.lifetime => page.clone(),
+            Some((rendered_at, page)) if rendered_at.elapsed() < self.lifetime => Ok(page.clone()),
             _ => {
-                let page = Arc::new(render.await);
+                let page = Arc::new(render.await?);
                 *entry = Some((Instant::now(), page.clone()));
-                page
+                Ok(page)
             }
         }
     }

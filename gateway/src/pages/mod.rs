@@ -9,6 +9,7 @@ mod brands;
 mod cache;
 mod content;
 mod facts;
+pub mod feeds;
 mod files;
 mod language;
 mod links;
@@ -52,6 +53,7 @@ pub struct Pages {
     patterns: preload::Patterns,
     brands: BrandCache,
     cache: Cache,
+    feeds: Cache,
     sitemaps: Cache,
     /// Sitemaps are made one at a time, so that a crawler cannot crowd out customers.
     sitemap_turn: tokio::sync::Mutex<()>,
@@ -85,6 +87,7 @@ impl Pages {
             patterns: preload::patterns()?,
             brands: BrandCache::default(),
             cache: Cache::new(cache::LIFETIME),
+            feeds: Cache::new(cache::LIFETIME),
             sitemaps: Cache::new(sitemap::LIFETIME),
             sitemap_turn: tokio::sync::Mutex::default(),
         })
@@ -103,6 +106,8 @@ pub fn routes(pages: &Arc<Pages>) -> Router<App> {
     routes
         .route("/robots.txt", get(sitemap::robots))
         .route("/sitemap.xml", get(sitemap::sitemap))
+        .route("/v1/cinemas/{id}/feed.json", get(feeds::json))
+        .route("/v1/cinemas/{id}/feed.ics", get(feeds::calendar))
         .route("/shop.webmanifest", get(manifest))
         .layer(Extension(pages.clone()))
 }

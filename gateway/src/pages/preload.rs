@@ -98,7 +98,7 @@ impl Api {
     }
 
     async fn answer(&self, path: &str) -> Answer {
-        match self.request(path).await {
+        match self.request(path, MAX_BYTES).await {
             Ok((StatusCode::OK, body)) => {
                 String::from_utf8(body.into()).map_or(Answer::Missing, Answer::Json)
             }
@@ -114,8 +114,13 @@ impl Api {
         }
     }
 
+    /// The visitor, as if not signed in.
+    pub fn stranger(&self) -> Caller {
+        Caller { address: self.caller.address.clone(), user: None, is_staff: false, region: None }
+    }
+
     /// Calls the API without the visitor's credentials: the page is cached for all visitors.
-    async fn request(&self, path: &str) -> anyhow::Result<(StatusCode, Bytes)> {
+    pub async fn request(&self, path: &str, max_bytes: usize) -> anyhow::Result<(StatusCode, Bytes)> {
         let app = &self.app;
         if path == "/v1/regions" {
             // The gateway answers this call itself.
@@ -134,15 +139,14 @@ impl Api {
             deadline: Some(Deadline(deadline)),
             ..RequestContext::of(&Method::GET, &headers)
         };
-        let caller =
-            Caller { address: self.caller.address.clone(), user: None, is_staff: false, region: None };
+        let caller = self.stranger();
         let info =
             RequestInfo { pattern: matched.value, id: routes::subject(&matched.params), caller, context };
         let mut request = Request::builder().uri(path).body(Body::empty())?;
         *request.headers_mut() = headers;
         let response = Box::pin(forward(app, info, request)).await.map_err(|p| anyhow::anyhow!(p.detail))?;
         let status = response.status();
-        let body = timeout_at(deadline, Limited::new(response.into_body(), MAX_BYTES).collect()).await?;
+        let body = timeout_at(deadline, Limited::new(response.into_body(), max_bytes).collect()).await?;
         Ok((status, body.map_err(|error| anyhow::anyhow!(error))?.to_bytes()))
     }
 }

@@ -69,7 +69,7 @@ impl Visit {
         self.origin(self.host().map(|listed| &listed.brand))
     }
 
-    pub fn key(&self, address: &str, id: &str, file: &'static str) -> Key {
+    pub(super) fn key(&self, address: &str, id: &str, file: &'static str) -> Key {
         Key {
             address: address.into(),
             id: id.into(),

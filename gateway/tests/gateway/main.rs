@@ -2,11 +2,13 @@
 //! they measure the memory and the metrics of a whole process.
 #![allow(clippy::unwrap_used, reason = "a test may fail by panicking")]
 
+mod api_keys;
 mod brands;
 mod connecting;
 mod edge;
 mod encryption;
 mod fairness;
+mod feeds;
 mod global_processes;
 mod guests;
 mod http2;

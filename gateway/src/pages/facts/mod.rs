@@ -33,11 +33,11 @@ impl Site<'_> {
         look::name(self.brand)
     }
 
-    fn url(&self, path: &str) -> String {
+    pub fn url(&self, path: &str) -> String {
         format!("{}{path}", self.origin)
     }
 
-    fn logo(&self) -> Option<String> {
+    pub fn logo(&self) -> Option<String> {
         Some(self.url(&self.brand?.logo.as_ref()?.url))
     }
 

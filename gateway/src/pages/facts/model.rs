@@ -6,8 +6,8 @@ use common::ShowId;
 use common::catalogue::AgeRating;
 use common::money::Money;
 use common::proto::notices::ShowFacts;
-use jiff::Timestamp;
 use jiff::civil::DateTime;
+use jiff::{SignedDuration, Timestamp};
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -108,12 +108,18 @@ impl Show {
         prices.clone().min_by_key(|money| money.amount).zip(prices.max_by_key(|money| money.amount))
     }
 
+    pub fn online_sale_ends_at(&self) -> Option<Timestamp> {
+        let minutes = self.delay_min.unwrap_or(0) + self.sale_ends_min["online"].as_i64().unwrap_or(0);
+        let start: Timestamp = self.starts_at_local.parse().ok()?;
+        Some(start.checked_add(SignedDuration::from_mins(minutes)).ok()?.min(self.ends_at))
+    }
+
     pub fn is_public(&self) -> bool {
         self.visibility.as_ref().is_none_or(|visibility| visibility == "public")
     }
 
     /// Age rating, attributes and languages. Empty if it has none.
-    pub fn version(&self) -> String {
+    pub fn version_in(&self, language: &str) -> String {
         let facts = ShowFacts {
             age_rating: self.age_rating.as_ref().map(|rating| rating.label.clone()).unwrap_or_default(),
             attributes: self.attributes.clone(),
@@ -121,7 +127,7 @@ impl Show {
             subtitle_language: self.subtitle_language.clone().unwrap_or_default(),
             note: String::new(),
         };
-        facts.line("en")
+        facts.line(language)
     }
 }
 

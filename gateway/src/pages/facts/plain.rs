@@ -54,7 +54,7 @@ pub fn show(show: &Show) -> String {
     let mut html = format!("<h1>{}</h1>", link(&show.film_path(), &show.title));
     let cinema = link(&readable("cinemas", &show.cinema_id, &show.cinema_name), &show.cinema_name);
     let _ = write!(html, "<p>{}<br>{cinema}, {}</p>", time(show), escape(&show.hall_name));
-    paragraph(&mut html, &show.version());
+    paragraph(&mut html, &show.version_in("en"));
     paragraph(&mut html, show.note.as_deref().unwrap_or_default());
     if show.is_canceled() {
         paragraph(&mut html, "This show is canceled.");
@@ -97,7 +97,7 @@ fn show_line(show: &Show, with_title: bool, with_cinema: bool) -> String {
         (&show.title, with_title),
         (&show.cinema_name, with_cinema),
         (&show.hall_name, true),
-        (&show.version(), true),
+        (&show.version_in("en"), true),
     ] {
         if is_wanted && !text.is_empty() {
             let _ = write!(line, ", {}", escape(text));

@@ -1,6 +1,5 @@
 //! schema.org data, with absolute URLs and the properties that search engines ask for.
 
-use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
 use super::Site;
@@ -100,9 +99,7 @@ pub fn screening(show: &Show, cinema: &Cinema, film: Option<&Film>, description:
 /// `None` once nothing is sold online any more. Before the sale it states no availability, only `validFrom`.
 fn offer(show: &Show, site: &Site) -> Option<Value> {
     let (lowest, highest) = show.price_range()?;
-    let minutes = show.delay_min.unwrap_or(0) + show.sale_ends_min["online"].as_i64().unwrap_or(0);
-    let start: Timestamp = show.starts_at_local.parse().ok()?;
-    let end = start.checked_add(SignedDuration::from_mins(minutes)).ok()?.min(show.ends_at);
+    let end = show.online_sale_ends_at()?;
     if show.is_canceled() || site.now >= end {
         return None;
     }
