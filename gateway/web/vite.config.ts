@@ -5,6 +5,7 @@ import { gateway, gatewayAddress } from './dev/gateway.ts';
 import { environmentName, translate } from './dev/languages.ts';
 import { shell } from './dev/shell.ts';
 import { swagger } from './dev/swagger.ts';
+import { widget } from './dev/widget.ts';
 import { languages, staffLanguages } from './src/text/language.ts';
 
 const pages = readdirSync(new URL('pages', import.meta.url)).filter(name => name.endsWith('.html'));
@@ -66,7 +67,7 @@ function builds(
 
 export default defineConfig({
   appType: 'custom',
-  plugins: [shell(), gateway(), plainImports(), translate(), copySeatMap(), swagger()],
+  plugins: [shell(), gateway(), plainImports(), translate(), copySeatMap(), swagger(), widget()],
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   server: { port: 9300, proxy },
   preview: { port: 9300, proxy },

@@ -14,6 +14,7 @@ export const canReadPapers = canReadMails && !!process.env.E2E_PYTHON;
 type Pdf = { text: string; codes: string[]; pictures: number }[];
 interface Found {
   picture: string[];
+  programme: Found['mail']['calendar'][];
   pdf: Pdf;
   mail: {
     types: string[];

@@ -162,10 +162,19 @@ walk('the pictures of a distributor’s schedule and the shop', async () => {
   await dialog.getByLabel('Email addresses').fill('returns@example.org');
   await picture(page, 'returns', dialog.getByText('in the four weeks before and after today'));
 
+  await page.setViewportSize({ width: 1100, height: 920 });
   await page.goto('/staff/shop');
   await page.getByLabel('Name of the shop').fill('Northern Lights');
   await page.getByLabel('Colour', { exact: true }).fill('#0b4f3a');
   await picture(page, 'shop', page.locator('.previews'));
+});
+
+walk('the picture of the widget', async () => {
+  const { cinema } = await emptyDemoShow();
+  const page = await visitAs('admin', '/staff/web-site', { ...DESK, viewport: { width: 1260, height: 1010 } });
+  await workAt(page, cinema);
+  await page.getByRole('link', { name: cinema.name }).waitFor();
+  await picture(page, 'web-site', page.locator('a.time'));
 });
 
 walk('the picture of a programme with versions', async () => {

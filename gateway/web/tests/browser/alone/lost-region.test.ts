@@ -1,7 +1,8 @@
+import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import type { Cinema } from '../../../src/api/types.ts';
-import { base, here, list, put, until } from '../api.ts';
+import { base, get, here, list, put, until } from '../api.ts';
 import { giveName, seat, visit, visitAs, workAt } from '../browser.ts';
 import { waitingPair } from '../door.ts';
 import { dayIn, newCinema, newShow } from '../fixtures.ts';
@@ -96,6 +97,8 @@ test('a region is killed: its customers finish, a stranger buys, and its staff w
       );
       return found.some(show => show.cinema_id === cinema.id);
     });
+    assert.equal((await get<{ shows: unknown[] }>(`/v1/cinemas/${cinema.id}/feed.json`)).shows.length, 1);
+    assert.match(await get<string>(`/v1/cinemas/${cinema.id}/feed.ics`), /^SUMMARY:Night Train/m);
     await workWithout(cinema);
     await admitPair();
   } finally {

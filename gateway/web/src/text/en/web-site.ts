@@ -1,0 +1,18 @@
+export const webSite = {
+  title: 'Web site',
+  lead: 'Show this cinema’s programme on your own web site. It stays up to date by itself.',
+  widget: 'Widget',
+  widgetHint: 'Paste the tag into an HTML block where the programme should appear. It sets no cookies.',
+  language: 'Language',
+  theme: 'Appearance',
+  automatic: 'As the site',
+  themes: { light: 'Light', dark: 'Dark' },
+  tag: 'Script tag',
+  preview: 'Preview',
+  feeds: 'Feeds',
+  feedsHint: 'All public shows, for your agency, listings and calendars. They need no key.',
+  json: 'JSON',
+  calendar: 'Calendar (iCalendar)',
+  copy: 'Copy',
+  copied: 'Copied.',
+};

@@ -1,0 +1,1 @@
+export { webSite } from './en/web-site.ts';
