@@ -81,6 +81,11 @@ def text_messages(manifests: Manifests) -> object:
     return [line for line in text.splitlines() if line.startswith("sender")], secret["name"]
 
 
+def webhook_networks(manifests: Manifests) -> object:
+    text = next(m["data"]["global.toml"] for m in manifests if "global.toml" in m.get("data", {}))
+    return [line for line in text.splitlines() if "allowed_networks" in line]
+
+
 VERSION_1 = "version-1-values.yaml"
 MINIMAL = "marquee/ci/minimal-values.yaml"
 REGION = "marquee/ci/region-eu-values.yaml"
@@ -146,6 +151,13 @@ CASES = [
         "sms.provider=twilio,sms.account=AC1,sms.sender=Marquee,sms.existingSecret=twilio",
         text_messages,
         (['sender = "Marquee"'], "twilio"),
+    ),
+    Case(
+        "networks for webhooks",
+        "marquee/ci/global-values.yaml",
+        "webhooks.allowedNetworks[0]=10.8.0.0/24",
+        webhook_networks,
+        ['allowed_networks = ["10.8.0.0/24"]', "only_allowed_networks = false"],
     ),
     Case("IPv6", MINIMAL, "listenAddress=[::]", gateway_setting("listen"), '"[::]:8080"'),
     Case(

@@ -1,9 +1,10 @@
-//! The address of a request's caller, as the gateway reports it, and the unit in which limits count addresses.
+//! The address of a request's caller, as the gateway reports it, the unit in which limits count addresses, and networks.
 //!
 //! Invariant: only the gateway evaluates `X-Forwarded-For`, because only its configuration names the trusted proxies.
 //! It reports the result to every service in [`X_REAL_IP`] and replaces any value that a caller or proxy has sent.
 
 use std::net::{IpAddr, Ipv6Addr};
+use std::str::FromStr;
 
 use http::{HeaderMap, HeaderName};
 
@@ -30,6 +31,47 @@ pub fn counted_network_key(address: IpAddr) -> String {
     match counted_network(address) {
         IpAddr::V4(address) => address.to_string(),
         IpAddr::V6(network) => format!("{network}/64"),
+    }
+}
+
+/// An address, or a network in CIDR form.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Network {
+    base: IpAddr,
+    prefix: u8,
+}
+
+#[derive(Debug, thiserror::Error)]
+#[error("neither an address nor a network such as 10.0.0.0/8")]
+pub struct InvalidNetwork;
+
+impl FromStr for Network {
+    type Err = InvalidNetwork;
+
+    fn from_str(text: &str) -> Result<Self, InvalidNetwork> {
+        let (base, prefix) = match text.split_once('/') {
+            Some((base, prefix)) => (base, Some(prefix.parse::<u8>().map_err(|_| InvalidNetwork)?)),
+            None => (text, None),
+        };
+        let base: IpAddr = base.parse().map_err(|_| InvalidNetwork)?;
+        let max_prefix = if base.is_ipv4() { 32 } else { 128 };
+        let prefix = prefix.unwrap_or(max_prefix);
+        if prefix > max_prefix { Err(InvalidNetwork) } else { Ok(Self { base, prefix }) }
+    }
+}
+
+impl Network {
+    pub fn contains(&self, address: IpAddr) -> bool {
+        let (base, address, width) = match (self.base, address) {
+            (IpAddr::V4(base), IpAddr::V4(address)) => {
+                (u128::from(base.to_bits()), u128::from(address.to_bits()), 32)
+            }
+            (IpAddr::V6(base), IpAddr::V6(address)) => (base.to_bits(), address.to_bits(), 128),
+            _ => return false,
+        };
+        let host_bits = width - u32::from(self.prefix);
+        // A prefix of 0 shifts by the whole width: no bits are left to compare, and every address matches.
+        (base ^ address).checked_shr(host_bits).unwrap_or(0) == 0
     }
 }
 

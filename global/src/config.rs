@@ -14,6 +14,7 @@ use crate::accounts::rules;
 use crate::mail::MailConfig;
 use crate::passwords::Argon2Config;
 use crate::sms::SmsConfig;
+use crate::webhooks::WebhooksConfig;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -53,6 +54,7 @@ pub struct Config {
     pub setup_token: Secret,
     pub mail: MailConfig,
     pub sms: SmsConfig,
+    pub webhooks: WebhooksConfig,
 }
 
 /// The admin to create at the start when there is none. If all fields are empty, none is created.
@@ -94,6 +96,7 @@ impl Default for Config {
             setup_token: Secret::default(),
             mail: MailConfig::default(),
             sms: SmsConfig::default(),
+            webhooks: WebhooksConfig::default(),
         }
     }
 }
@@ -143,6 +146,7 @@ impl config::Config for Config {
         }
         problems.extend(self.mail.problems());
         problems.extend(self.sms.problems());
+        problems.extend(self.webhooks.problems());
         if !matches!(self.setup_token.reveal().len(), 0 | 16..=256) {
             problems.push("`setup_token` must have 16 to 256 characters".into());
         }

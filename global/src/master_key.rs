@@ -9,7 +9,7 @@ use deadpool_postgres::Pool;
 
 use crate::accounts::second_factor;
 use crate::config::Config;
-use crate::{keys, person_keys};
+use crate::{keys, person_keys, webhooks};
 
 const CONTEXT: &str = "derivation-key";
 
@@ -47,6 +47,7 @@ pub async fn reseal(config: &Config) -> anyhow::Result<u64> {
         ("signing_keys", format!("'{}'", keys::SEAL_CONTEXT)),
         ("month_keys", format!("'{}' || month_keys.month::text", person_keys::CONTEXT_PREFIX)),
         ("second_factors", format!("'{}' || user_id::text", second_factor::SEAL_CONTEXT_PREFIX)),
+        ("webhook_endpoints", format!("'{}' || id::text", webhooks::SEAL_CONTEXT_PREFIX)),
     ] {
         resealed += migrations::reseal(&pool, &key, table, "sealed", &context).await?;
     }

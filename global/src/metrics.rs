@@ -24,6 +24,10 @@ pub struct Metrics {
     pub sms_waiting: IntGauge,
     /// Audit lines received from regions. `result`: new, known (a repeat), refused.
     pub audit_lines: IntCounterVec,
+    /// `result`: delivered, again (a retry follows), given_up.
+    pub webhook_attempts: IntCounterVec,
+    pub webhook_endpoints_failing: IntGauge,
+    pub webhook_oldest_secs: Gauge,
     pub feed_position: IntGauge,
     pub feed_followers: IntGauge,
 }
@@ -80,6 +84,22 @@ pub static METRICS: LazyLock<Metrics> = LazyLock::new(|| {
             "marquee_audit_lines_total",
             "Audit lines received from regions, by result.",
             &["result"]
+        )
+        .expect(unique),
+        webhook_attempts: register_int_counter_vec!(
+            "marquee_webhook_attempts_total",
+            "Attempts to deliver an event to a webhook endpoint, by result.",
+            &["result"]
+        )
+        .expect(unique),
+        webhook_endpoints_failing: register_int_gauge!(
+            "marquee_webhook_endpoints_failing",
+            "Enabled webhook endpoints whose last attempt failed."
+        )
+        .expect(unique),
+        webhook_oldest_secs: register_gauge!(
+            "marquee_webhook_oldest_seconds",
+            "The longest time that an event has waited for an enabled webhook endpoint."
         )
         .expect(unique),
         feed_position: register_int_gauge!(

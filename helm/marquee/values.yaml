@@ -139,6 +139,13 @@ sms:
   existingSecret: ""
   apiKeyKey: api-key
 
+# role global: where webhooks may go (docs/integrating/webhooks.md). The chart's network policies limit no outgoing connection.
+webhooks:
+  # Networks besides the public ones, such as 10.8.0.0/24. Every manager can reach them, so never name the cluster's own.
+  allowedNetworks: []
+  # No public address is called, and no name is looked up.
+  onlyAllowedNetworks: false
+
 # role global
 globalService:
   replicas: 2

@@ -140,6 +140,7 @@ impl ConfigInputs<'_> {
                 "link_url": self.regions.first().map(|r| self.ports.url(&format!("gateway-{r}"))),
             },
             "sms": { "folder": sms_folder(folder), "sender": "Marquee" },
+            "webhooks": global::WebhooksConfig::only_loopback(),
         })
     }
 

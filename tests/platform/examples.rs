@@ -317,6 +317,11 @@ async fn manage_team(examples: &mut Examples, world: &World, admin: &Client) {
     let owner = crate::roles::new_member(world, admin, REGION, grant).await;
     examples.send(&owner.client, "update_company", &company, &[]).await;
     examples.send(&owner.client, "replace_shop", &company, &[]).await;
+    let endpoint =
+        examples.send(&owner.client, "create_webhook_endpoint", "", &[("company_id", &company)]).await;
+    for name in ["rotate_webhook_secret", "update_webhook_endpoint"] {
+        examples.send(&owner.client, name, &text(&endpoint, "id"), &[]).await;
+    }
     let mut person = world.customer(REGION).await;
     let anonymous = world.gateway(REGION);
     examples.send(&owner.client, "create_invitation", &company, &[]).await;

@@ -14,9 +14,9 @@ use serde_json::{Value, json};
 
 use crate::client::{Client, list, text, unique_key};
 use crate::fixtures::{self, Show};
-use crate::roles;
 use crate::snapshot::compare;
 use crate::world::{Person, World, step};
+use crate::{keys, roles};
 
 const REGION: &str = "eu";
 const OTHER: &str = "us";
@@ -98,6 +98,7 @@ pub async fn walk(world: Arc<World>) {
     let turn =
         |(path, method): &(String, String)| LAST.iter().position(|last| *last == format!("{method} {path}"));
     routes.sort_by_key(turn);
+    a_reader_changes_nothing(world, &fixtures, &routes).await;
     for route in &routes {
         let mut statuses = Vec::new();
         for caller in &callers {
@@ -126,6 +127,47 @@ pub async fn walk(world: Arc<World>) {
     for ((path, method), statuses) in &rows {
         check_scopes(method, path, statuses);
     }
+}
+
+/// A bearer key with the role `reader` is refused by every route that writes, unless that is open without a token too.
+async fn a_reader_changes_nothing(world: &World, fixtures: &RouteFixtures, routes: &[(String, String)]) {
+    const ONLY_READ: [&str; 3] =
+        ["/v1/reservations/search", "/v1/gift-codes/lookup", "/v1/payments/{id}/refresh"];
+    let (_, key) =
+        keys::new_key(&fixtures.admin, json!({"role": "reader", "company_id": fixtures.company})).await;
+    let order = format!("/v1/reservations/{}", fixtures.reservation);
+    let (before, nobody) = (key.get(&order).await.ok(200), world.gateway(REGION));
+    let mut open = Vec::new();
+    for (path, method) in routes {
+        // These concern the caller's own account, and a key has none.
+        let own = (method.as_str(), path.as_str(), common::authz::Permission::SignedIn);
+        let is_personal = global::ROUTES.contains(&own) && path != "/v1/mail/test";
+        if method == "GET" || is_personal || ONLY_READ.contains(&path.as_str()) {
+            continue;
+        }
+        // These check their body before their caller.
+        let valid = match path.strip_prefix("/v1/reservations/{id}/") {
+            Some("exchange") => Some(fixtures::adults(&["B1"])),
+            Some("items") => Some(json!({"items": []})),
+            Some("moves") => Some(json!({"moves": [{"from": "A1", "to": "B1"}]})),
+            Some("vouchers") => Some(json!({"code": "7GQM-2XKD-9TBA-4WZE"})),
+            _ => None,
+        };
+        let status = match valid {
+            Some(body) => {
+                let request =
+                    key.request(method.parse().unwrap(), &path.replace("{id}", &fixtures.reservation));
+                request.key(&unique_key()).json(body).status().await
+            }
+            None => status_of(world, fixtures, &key, method, path).await,
+        };
+        if ![403, 404].contains(&status) && status != status_of(world, fixtures, &nobody, method, path).await
+        {
+            open.push(format!("{method} {path}: {status}"));
+        }
+    }
+    assert!(open.is_empty(), "not refused:\n{}", open.join("\n"));
+    assert_eq!(key.get(&order).await.ok(200)["updated_at"], before["updated_at"]);
 }
 
 /// What no new snapshot may change: in a cinema, its own manager is as the region's, and other staff are as customers.
@@ -250,6 +292,8 @@ async fn fill_ids(
         (_, p) if p.starts_with("/v1/cinemas/") => fixtures.show.cinema.clone(),
         (_, p) if p.starts_with("/v1/movies/") => fixtures.show.movie.clone(),
         (_, p) if p.starts_with("/v1/users/") => fixtures.user.clone(),
+        // No such endpoint exists, so nothing is sent. The tests of `global` check whose endpoints a role reaches.
+        (_, p) if p.starts_with("/v1/webhook-endpoints/") => common::WebhookId::new().to_string(),
         (_, p) if p.starts_with("/v1/webhooks/") => "test".to_owned(),
         (_, p) if p.starts_with("/v1/auth/sessions/") => own_session(client),
         // Each request revokes a key of its own.
@@ -267,6 +311,7 @@ async fn fill_ids(
         Some(0) if part == "{user}" => fixtures.user.clone(),
         Some(0) if part == "{basket}" => fixtures.basket.clone(),
         Some(0) if part == "{code}" => "popcorn".to_owned(),
+        Some(0) if part == "{event_id}" => common::EventId::new().to_string(),
         Some(0) if part == "{device}" => common::DeviceId::new().to_string(),
         // No such schedule exists, so no mail is sent.
         Some(0) if part == "{schedule}" => common::ReturnScheduleId::new().to_string(),

@@ -10,7 +10,7 @@ pub mod regions;
 use std::str::FromStr;
 
 use common::http::Paging;
-use common::{AuditId, CompanyId, Problem, UserId};
+use common::{AuditId, CinemaId, CompanyId, Problem, UserId};
 use deadpool_postgres::GenericClient;
 use serde_json::Value;
 
@@ -36,10 +36,20 @@ pub async fn write(db: &impl GenericClient, entry: Entry<'_>) -> Result<()> {
 
 /// Writes a line that the company's owners see too, so it must contain nothing of other companies.
 pub async fn write_for(db: &impl GenericClient, company: CompanyId, entry: Entry<'_>) -> Result<()> {
+    write_at(db, company, None, entry).await
+}
+
+/// As [`write_for`]. With a cinema, its managers see the line too.
+pub async fn write_at(
+    db: &impl GenericClient,
+    company: CompanyId,
+    cinema: Option<CinemaId>,
+    entry: Entry<'_>,
+) -> Result<()> {
     let id = AuditId::new();
     insert(db, id, entry).await?;
-    db::run(db, "INSERT INTO audit_places (line_id, company_id) VALUES ($1, $2)", &[&id.0, &company.0])
-        .await?;
+    let sql = "INSERT INTO audit_places (line_id, company_id, cinema_id) VALUES ($1, $2, $3)";
+    db::run(db, sql, &[&id.0, &company.0, &cinema.map(|cinema| cinema.0)]).await?;
     Ok(())
 }
 

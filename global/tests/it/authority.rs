@@ -15,7 +15,7 @@ async fn policy_edits_are_versioned_and_cannot_remove_the_last_admin() {
     let root = s.token("root").await;
     let listed = s.get("/v1/policies?limit=200", &root).await.expect(200);
     let (items, version) = (listed.body["items"].as_array().unwrap().clone(), listed.body["version"].clone());
-    assert_eq!((items.len(), &version), (36, &json!(1)));
+    assert_eq!((items.len(), &version), (47, &json!(1)));
     assert_eq!(
         listed.body["includes"],
         json!([{"role": "manager", "includes": "employee"}, {"role": "owner", "includes": "manager"}])
@@ -189,7 +189,7 @@ async fn routes_are_documented_and_errors_are_problem_documents() {
     assert!(document["openapi"].as_str().unwrap().starts_with("3."));
     let operations: usize =
         document["paths"].as_object().unwrap().values().map(|p| p.as_object().unwrap().len()).sum();
-    assert_eq!(operations, 71);
+    assert_eq!(operations, 82);
     let jwks = s.send(s.request(Method::GET, "/.well-known/jwks.json", None)).await.expect(200).body;
     assert_eq!((&jwks["keys"][0]["kty"], &jwks["keys"][0]["alg"]), (&json!("OKP"), &json!("EdDSA")));
 

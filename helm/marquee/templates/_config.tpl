@@ -36,6 +36,12 @@ refresh_token_secs = {{ int .Values.globalService.refreshTokenSecs }}
 [mail]
 from = {{ .Values.mail.from | toJson }}
 link_url = {{ .Values.mail.linkUrl | toJson }}
+{{- if or (.Values.webhooks).allowedNetworks (.Values.webhooks).onlyAllowedNetworks }}
+
+[webhooks]
+allowed_networks = {{ .Values.webhooks.allowedNetworks | default list | toJson }}
+only_allowed_networks = {{ .Values.webhooks.onlyAllowedNetworks | default false }}
+{{- end }}
 {{- with .Values.sms }}
 {{- if .existingSecret }}
 

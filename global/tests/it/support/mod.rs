@@ -44,6 +44,7 @@ pub fn config(postgres_url: &str) -> Config {
             email: "root@marquee.example".into(),
             password: Secret::new(PASSWORD),
         },
+        webhooks: global::WebhooksConfig::only_loopback(),
         ..Config::default()
     };
     assert_eq!(config.problems(), Vec::<String>::new());
