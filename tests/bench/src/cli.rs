@@ -36,6 +36,16 @@ pub enum Command {
         #[arg(long, value_name = "S", default_value_t = 10, value_parser = clap::value_parser!(u64).range(1..=600))]
         seconds: u64,
     },
+    /// Compare the processor time of a purchase with one endpoint that receives every event, and with none
+    Webhooks {
+        #[arg(long, value_name = "N", default_value_t = 3, value_parser = clap::value_parser!(u32).range(1..=20))]
+        rounds: u32,
+        #[arg(long, value_name = "S", default_value_t = 10, value_parser = clap::value_parser!(u64).range(1..=600))]
+        seconds: u64,
+        /// Also send and count each purchase's mail, which makes the endpoint's share smaller
+        #[arg(long)]
+        mails: bool,
+    },
     /// The baseline design (one transaction per request) behind the HTTP handlers of `regional`
     #[command(hide = true)]
     NaiveServer {

@@ -20,10 +20,12 @@ pub mod purchase;
 mod report;
 mod seats;
 mod turns;
+mod variants;
+pub mod webhooks;
 pub mod whole;
 
 pub use plot::svg;
-pub use processor::{LOAD_GENERATOR, TIME_UNKNOWN};
+pub use processor::{TIME_UNKNOWN, is_platform};
 pub use purchase::{Outcome, Plan, purchases};
 pub use report::{Machine, Report, Target};
 pub use turns::{Line, Turn, Work, take_turns};

@@ -15,7 +15,7 @@ use bench::http::read::ReadPlan;
 use bench::http::stage::CUSTOMERS;
 use bench::http::watch::WatchPlan;
 use bench::whole::WholePlan;
-use bench::{Machine, Outcome, Report, Schedule};
+use bench::{Machine, Outcome, Report, Schedule, is_platform};
 use clap::Parser;
 use marquee::launcher::{Progress, Run};
 use marquee::services;
@@ -31,6 +31,13 @@ async fn main() -> anyhow::Result<()> {
         Command::Mails { rounds, seconds } => {
             let plan = bench::purchase::Plan { clients: 32, duration: Duration::from_secs(seconds) };
             let table = bench::mails::compare(plan, rounds as usize, &Progress::new(0, false)).await?;
+            println!("{}\n{table}", Machine::detect());
+            Ok(())
+        }
+        Command::Webhooks { rounds, seconds, mails } => {
+            let plan = bench::purchase::Plan { clients: 32, duration: Duration::from_secs(seconds) };
+            let table =
+                bench::webhooks::compare(plan, rounds as usize, mails, &Progress::new(0, false)).await?;
             println!("{}\n{table}", Machine::detect());
             Ok(())
         }
@@ -217,8 +224,6 @@ fn print_processor_time(outcome: &Outcome) {
     if outcome.processor_ms.is_empty() {
         return println!("\n{}", bench::TIME_UNKNOWN);
     }
-    // The provider and the load generator are not part of the platform.
-    let is_platform = |service: &str| service != "provider" && service != bench::LOAD_GENERATOR;
     let platform: f64 =
         outcome.processor_ms.iter().filter(|(service, _)| is_platform(service)).map(|(_, ms)| ms).sum();
     println!("\nprocessor time of one purchase, ms:\n{:<15} {platform:>6.2}, of which", "platform");

@@ -5,11 +5,16 @@ use std::collections::BTreeMap;
 use marquee::launcher::Run;
 
 /// The name under which this process is listed.
-pub const LOAD_GENERATOR: &str = "load generator";
+const LOAD_GENERATOR: &str = "load generator";
 /// The unit of times in `/proc`: `USER_HZ`, which is 100 on all common architectures.
 const TICK_MS: f64 = 10.0;
 /// Printed instead of the processor time if [`Meter::used_ms`] returns `None`.
 pub const TIME_UNKNOWN: &str = "the processor time is unknown: a process exited, or this system has no /proc";
+
+/// The provider and the load generator are not part of the platform.
+pub fn is_platform(service: &str) -> bool {
+    service != "provider" && service != LOAD_GENERATOR
+}
 
 /// Measures the processor time of the processes that were running at its start.
 pub struct Meter {

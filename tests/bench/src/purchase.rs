@@ -94,6 +94,16 @@ impl ClientStats {
 }
 
 pub async fn purchases(run: &Run, plan: Plan, progress: &Progress) -> anyhow::Result<Outcome> {
+    purchases_and_then(run, plan, progress, std::future::ready(Ok(()))).await
+}
+
+/// `afterwards` runs after the last purchase. It counts in the processor time, and not in the rate.
+pub(crate) async fn purchases_and_then(
+    run: &Run,
+    plan: Plan,
+    progress: &Progress,
+    afterwards: impl Future<Output = anyhow::Result<()>>,
+) -> anyhow::Result<Outcome> {
     let (region, gateway) = run.gateways.iter().next().context("the platform has no gateway")?;
     let api = Api::new(gateway)?;
     progress.add_total(plan.clients as u64 + plan.duration.as_secs());
@@ -124,6 +134,7 @@ pub async fn purchases(run: &Run, plan: Plan, progress: &Progress) -> anyhow::Re
     }
     let seconds = started.elapsed().as_secs_f64();
     let purchases = stats.purchase.len();
+    afterwards.await?;
     let mut processor_ms = meter.used_ms().unwrap_or_default();
     for used in processor_ms.values_mut() {
         *used /= purchases.max(1) as f64;
