@@ -36,6 +36,7 @@ mod gift_orders;
 mod given_up;
 mod global_away;
 mod journals;
+mod keys;
 mod limits;
 mod logs;
 mod one_region_upgrade;
@@ -65,6 +66,7 @@ mod traces;
 mod tunnel;
 mod upgrade;
 mod wallets;
+mod webhooks;
 mod world;
 
 use std::future::Future;
@@ -85,7 +87,7 @@ macro_rules! journeys {
     };
 }
 
-/// The order matters: `services`, `operations` and `tills` kill processes, and `journals` then verifies the data.
+/// The order matters: `services`, `operations`, `tills` and `webhooks` kill processes, and `journals` then verifies the data.
 const JOURNEYS: &[(&str, Journey)] = journeys! {
     "selling" => selling::walk,
     "prices" => prices::walk,
@@ -95,6 +97,7 @@ const JOURNEYS: &[(&str, Journey)] = journeys! {
     "payments" => payments::walk,
     "books" => books::walk,
     "roles" => roles::walk,
+    "keys" => keys::walk,
     "gift-codes" => gift_codes::walk,
     "contention" => contention::walk,
     "tokens" => tokens::walk,
@@ -107,6 +110,7 @@ const JOURNEYS: &[(&str, Journey)] = journeys! {
     "services" => services::walk,
     "operations" => operations::walk,
     "tills" => tills::walk,
+    "webhooks" => webhooks::walk,
     "journals" => journals::walk,
 };
 
