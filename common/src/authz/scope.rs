@@ -19,6 +19,7 @@ pub const CINEMA_RIGHTS: &[Right] = &[
     ("cinema_audit", "read"),
     ("check_in", "create"),
     ("cinema", "write"),
+    ("event", "read"),
     ("gift_code", "block"),
     ("gift_code", "issue"),
     ("gift_code", "read"),
@@ -37,12 +38,21 @@ pub const CINEMA_RIGHTS: &[Right] = &[
     ("show", "delay"),
     ("show", "write"),
     ("ticket", "read"),
+    ("webhook", "read"),
+    ("webhook", "write"),
     PERSONAL,
 ];
 
 /// The rights on what `global` keeps of one company.
-pub const COMPANY_RIGHTS: &[Right] =
-    &[("company", "read"), ("company", "write"), ("team", "read"), ("team", "write")];
+pub const COMPANY_RIGHTS: &[Right] = &[
+    ("api_key", "read"),
+    ("api_key", "write"),
+    ("company", "read"),
+    ("company", "write"),
+    ("consent", "read"),
+    ("team", "read"),
+    ("team", "write"),
+];
 
 /// What a resource belongs to. `None` stands for "none" as well as for "unknown".
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -77,9 +77,11 @@ fn is_wanted(new: &Rule, defaults: &[Rule], present: &[Rule], edited: &[Rule]) -
     let is_decided = edits
         .iter()
         .any(|rule| rule.resource == new.resource && (rule.action == new.action || rule.action == "*"));
-    // The admin has emptied the role, or had given its name to a role of their own.
-    let is_admins_role =
-        !edits.is_empty() && !defaults.iter().any(|rule| rule.role == new.role && present.contains(rule));
+    // The admin has emptied the role, or had given its name to a role of their own, whose rules may equal default ones.
+    let has_existed = !edits.is_empty() || present.iter().any(|rule| rule.role == new.role);
+    let came_by_default =
+        |rule: &Rule| rule.role == new.role && present.contains(rule) && !edited.contains(rule);
+    let is_admins_role = has_existed && !defaults.iter().any(came_by_default);
     !present.contains(new) && !is_decided && !is_admins_role
 }
 
@@ -108,6 +110,8 @@ mod tests {
             (old, "manager eu report read", false),
             (old, "manager eu report *", false),
             ("", old, false),
+            (old, old, false),
+            ("manager * movie write", "", false),
             ("manager * movie write", "manager * movie write", false),
         ] {
             let wanted = is_wanted(&defaults[1], &defaults, &rules(present), &rules(edited));

@@ -19,6 +19,8 @@ pub const PERMISSIONS: &[(&str, &[&str])] = &[
     ("cinema_audit", &["read"]),
     ("cluster", &["read"]),
     ("company", &["read", "create", "write"]),
+    ("consent", &["read"]),
+    ("event", &["read"]),
     ("gift_code", &["read", "issue", "block"]),
     ("hall", &["write"]),
     ("movie", &["write"]),
@@ -36,6 +38,7 @@ pub const PERMISSIONS: &[(&str, &[&str])] = &[
     ("ticket", &["read"]),
     ("user", &["read", "disable", "roles", "reset_second_factor"]),
     ("voter", &["write"]),
+    ("webhook", &["read", "write"]),
 ];
 
 /// The field errors of a rule that names an unknown resource or action: it would silently allow nothing.

@@ -258,7 +258,10 @@ async fn an_owner_manages_the_team_and_reaches_nothing_else() {
             ("GET", "/v1/companies" | "/v1/audit") => continue,
             // An owner keeps the company's own films; the tests of films check whose.
             (_, route) if route.starts_with("/v1/movies") => continue,
-            ("GET", "/v1/companies/{id}") => 404,
+            // The same holds for its keys, events and webhooks.
+            (_, "/v1/auth/api-keys" | "/v1/events") => continue,
+            (_, route) if route.starts_with("/v1/webhook-endpoints") => continue,
+            ("GET", "/v1/companies/{id}") | ("DELETE", "/v1/auth/api-keys/{id}") => 404,
             _ => 403,
         };
         for id in if route.starts_with("/v1/companies") { vec![&south] } else { vec![&bob, &north] } {

@@ -8,8 +8,9 @@ use crate::support::{Service, config, start};
 /// Leaves the policy of release 1, which did not record the default rules that it knew.
 const OF_RELEASE_1: &str = "
 DELETE FROM known_default_rules;
-DELETE FROM casbin_rules WHERE v0 IN ('partner', 'owner') OR v3 IN ('correct', 'delay')
-    OR v2 IN ('price_card', 'gift_code', 'report', 'voter', 'cinema_audit', 'company')";
+DELETE FROM casbin_rules WHERE v0 IN ('partner', 'owner', 'reader', 'newsletter') OR v3 IN ('correct', 'delay')
+    OR v2 IN ('price_card', 'gift_code', 'report', 'voter', 'cinema_audit', 'company')
+    OR v2 IN ('event', 'webhook', 'api_key', 'consent')";
 
 fn rule(role: &str, resource: &str, action: &str) -> Value {
     json!({"role": role, "region": "*", "resource": resource, "action": action})
@@ -38,7 +39,7 @@ async fn new_rights_are_added_once_and_removed_ones_stay_removed() {
     assert_eq!(policy(&s).await, (rules, version + 1));
     let lines = s.get("/v1/audit?action=policy.add", &root).await.expect(200).body;
     let lines = lines["items"].as_array().unwrap();
-    assert_eq!(lines.len(), 15);
+    assert_eq!(lines.len(), 26);
     assert!(
         lines
             .iter()
@@ -52,4 +53,11 @@ async fn new_rights_are_added_once_and_removed_ones_stay_removed() {
     assert_eq!(policy(&s).await, edited);
     let s = restart(s, "DELETE FROM known_default_rules").await;
     assert_eq!(policy(&s).await, edited);
+
+    // The platform had a `reader` of its own, with one of the rights of the predefined role.
+    pool.get().await.unwrap().batch_execute("DELETE FROM casbin_rules WHERE v0 = 'reader'").await.unwrap();
+    s.post("/v1/policies", &root, rule("reader", "report", "read")).await.expect(201);
+    let own = policy(&s).await;
+    let s = restart(s, "DELETE FROM known_default_rules").await;
+    assert_eq!(policy(&s).await, own);
 }
