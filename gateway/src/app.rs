@@ -9,6 +9,7 @@ use common::problem_codes::Catalogue;
 use common::tls::Tls;
 
 use crate::address::Network;
+use crate::api_keys::ApiKeys;
 use crate::config::{Config, UpstreamConfig};
 use crate::directory::Directory;
 use crate::document::PublishedDocument;
@@ -40,6 +41,7 @@ pub struct Gateway {
     pub ownership: Ownership,
     pub client: Client,
     pub authority: Arc<Authority>,
+    pub api_keys: ApiKeys,
     pub rate_limiter: RateLimiter,
     pub trusted_proxies: Vec<Network>,
     /// `None`: not configured.
@@ -82,6 +84,7 @@ impl Gateway {
             ownership,
             client: Client::new(&config.upstream, tls, metrics.clone()),
             authority,
+            api_keys: ApiKeys::default(),
             rate_limiter: RateLimiter::new(config, workers, metrics.clone())?,
             trusted_proxies: trusted_proxies?,
             address_database,

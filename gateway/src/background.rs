@@ -40,6 +40,7 @@ async fn find_vacated(app: &Gateway) -> anyhow::Result<()> {
 
 async fn clean_up(app: &Gateway) -> anyhow::Result<()> {
     app.rate_limiter.remove_idle();
+    app.api_keys.remove_idle(&app.authority);
     app.directory.close_idle_connections();
     app.directory.count_copies(&app.ownership);
     Ok(())

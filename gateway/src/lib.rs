@@ -9,6 +9,7 @@
 //! import it.
 
 mod address;
+mod api_keys;
 pub mod app;
 pub mod background;
 mod browser;

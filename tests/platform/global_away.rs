@@ -34,6 +34,9 @@ pub async fn walk(world: Arc<World>) {
     let key = platform_signing_key(world, &header["kid"]).await;
     let cinema = text(&customer.get(&format!("/v1/shows/{show}")).await.ok(200), "cinema_id");
     let mut till = Box::pin(Till::enrol(world, &run.admin, &cinema)).await;
+    let (_, reader) = Box::pin(crate::keys::new_key(&run.admin, json!({"role": "reader"}))).await;
+    let orders = reader.get(&format!("/v1/shows/{show}/reservations"));
+    orders.clone().await.ok(200);
 
     step("kills global; a customer buys for three token lives, a till signs in and sells, and eu drains");
     kill(world, "global", Some("global")).await;
@@ -57,6 +60,8 @@ pub async fn walk(world: Arc<World>) {
         done.cancel();
     };
     tokio::join!(Box::pin(outage), Box::pin(run.buy_until(&done)));
+
+    repeat_until(orders, is_final).await.ok(200);
 
     step("starts global; the token expires");
     start(world, "global", Some("global")).await;

@@ -162,6 +162,12 @@ async fn sell(admin: &Client, customer: &Client, secrets: &mut Secrets) {
 
 async fn rejected_requests(gateway: &Client, admin: &Client, secrets: &mut Secrets) {
     step("sends requests that are refused");
+    let (_, key) = crate::keys::new_key(admin, json!({"role": "reader"})).await;
+    secrets.keep("an API key", key.token());
+    key.get("/v1/users").await.problem(403, "forbidden");
+    let wrong = format!("mk_live_{}", "w".repeat(43));
+    secrets.keep("a wrong API key", &wrong);
+    gateway.with_token(&wrong).get("/v1/users").await.problem(401, "invalid-token");
     for path in ["/v1/me", "/v1/users", "/v1/reservations", "/v1/cinemas"] {
         let bad = format!("Bearer {}", secrets.draw("a bad token"));
         gateway.get(path).header("authorization", &bad).await;

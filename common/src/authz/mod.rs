@@ -26,3 +26,6 @@ pub use layer::{enforce, one_order_only};
 pub use permissions::{Permission, Permissions};
 pub use policy::{Inheritance, Policy, Rule};
 pub use scope::{Locator, Place};
+
+/// Gateways, and programs that search code for leaked secrets, recognize API keys by this prefix.
+pub const API_KEY_PREFIX: &str = "mk_live_";

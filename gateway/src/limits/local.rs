@@ -40,7 +40,7 @@ impl LocalCounters {
     }
 
     /// A request that costs more than the bucket holds is allowed when the bucket is full.
-    fn check(&self, key: &str, rate: Rate, cost: u32) -> Decision {
+    pub fn check(&self, key: &str, rate: Rate, cost: u32) -> Decision {
         let counters = self.counters(rate);
         let cost = NonZeroU32::new(cost.min(rate.burst)).unwrap_or(NonZeroU32::MIN);
         let interval = Duration::from_secs(1) / rate.per_sec.max(1);

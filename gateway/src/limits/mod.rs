@@ -7,9 +7,11 @@ mod bucket;
 mod local;
 mod shared;
 
+use std::net::IpAddr;
 use std::time::Duration;
 
 use common::Problem;
+use common::address::counted_network_key;
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
 
 use crate::config::{Config, Limits, Rate};
@@ -63,6 +65,17 @@ impl RateLimiter {
         });
         if !decision.allowed {
             self.metrics.limited.with_label_values(&[class.as_str()]).inc();
+        }
+        decision
+    }
+
+    /// Counts the check of an API key that this process does not know. It has the rate of sign-ins but a bucket of its own,
+    /// so that a program with wrong keys keeps nobody at its address from signing in.
+    pub fn check_unknown_key(&self, address: IpAddr) -> Decision {
+        let bucket = format!("unknown-key:{}", counted_network_key(address));
+        let decision = self.local.check(&bucket, self.limits.auth_per_address, 1);
+        if !decision.allowed {
+            self.metrics.limited.with_label_values(&[Class::Auth.as_str()]).inc();
         }
         decision
     }

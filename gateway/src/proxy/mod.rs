@@ -11,6 +11,7 @@ mod destination;
 mod event_stream;
 mod guests;
 mod headers;
+pub mod key_exchange;
 mod owner_change;
 mod problems;
 mod responses;

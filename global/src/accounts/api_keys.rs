@@ -1,11 +1,12 @@
 //! API keys: the credentials of machines, so that no server has to store a person's password. A key is exchanged for
-//! access tokens at the token endpoint (RFC 6749, section 4.4), so it works in every region without a copy there.
+//! access tokens at the token endpoint (RFC 6749, section 4.4), by its holder or by a gateway, so it works in every region
+//! without a copy there.
 //!
 //! Invariant: only the hash of a key is stored. [`key_rights`] keeps a key within the rights of its creator.
 
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use common::authz::{Authorized, RoleGrant};
+use common::authz::{API_KEY_PREFIX, Authorized, RoleGrant};
 use common::http::{Json, Page, Paging, Path, Query, reject_invalid_fields};
 use common::problem::ProblemDetails;
 use common::{FieldError, Problem, SessionId, UserId, text};
@@ -17,6 +18,7 @@ use serde_json::json;
 use sha2::{Digest, Sha256};
 use tokio_postgres::Row;
 
+use super::key_reach::{self, IS_REACHED, KeyReach};
 use super::{confirm, grants, key_rights, store};
 use crate::app::App;
 use crate::audit::{self, parse_cursor};
@@ -26,9 +28,6 @@ use crate::fault::Result;
 use crate::feed;
 use crate::policy::rights::require_grantable;
 use crate::policy::store::load;
-
-/// Programs that search code for leaked secrets recognize keys by this prefix.
-const PREFIX: &str = "mk_live_";
 
 fn hash(key: &str) -> Vec<u8> {
     Sha256::digest(key.as_bytes()).to_vec()
@@ -46,7 +45,7 @@ pub struct ApiKey {
     pub created_at: Timestamp,
     /// `null`: valid until it is revoked.
     pub expires_at: Option<Timestamp>,
-    /// When it was last exchanged for an access token.
+    /// When it was last exchanged for an access token. For a bearer key in use, that is every five minutes.
     pub last_used_at: Option<Timestamp>,
     pub last_used_address: Option<String>,
 }
@@ -106,8 +105,9 @@ pub struct CreatedApiKey {
     pub key: String,
 }
 
-/// Create an API key. Exchange it for access tokens at `POST /v1/auth/token` with `grant_type=client_credentials`.
+/// Create an API key. Send it as `Authorization: Bearer …`, or exchange it for access tokens at `POST /v1/auth/token`.
 ///
+/// With the right for a company only, all roles of the key must be in that company.
 /// The key has a role only while its creator has that role's rights, and is invalid while its creator is disabled.
 #[utoipa::path(post, path = "/v1/auth/api-keys", tag = "auth", operation_id = "create_api_key",
     request_body = NewApiKey,
@@ -118,11 +118,12 @@ pub struct CreatedApiKey {
         (status = 403, description = "`exceeds-own-rights`: a role allows what the caller may not do; \
             `password-required`: send `current_password`, or sign in again",
             body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 409, description = "`upgrade-not-finished`", body = ProblemDetails,
+        (status = 409, description = "`too-many-keys`, `upgrade-not-finished`", body = ProblemDetails,
             content_type = "application/problem+json")))]
 pub async fn create(
     State(app): State<App>,
     authorized: Authorized,
+    reach: KeyReach,
     client: Client,
     Json(mut new): Json<NewApiKey>,
 ) -> Result<Response> {
@@ -142,6 +143,10 @@ pub async fn create(
     check("roles", !new.roles.is_empty(), "must name at least one role");
     check("expires_at", new.expires_at.is_none_or(|at| at > common::clock::now()), "must be in the future");
     reject_invalid_fields(errors)?;
+    if !reach.includes(&new.roles) {
+        let detail = "each role must have the `company_id` of a company whose keys you manage";
+        return Err(Problem::new(StatusCode::FORBIDDEN, "exceeds-own-rights", detail).into());
+    }
     for grant in &new.roles {
         require_grantable(&authorized, &app.config.regions, &rules, grant)?;
     }
@@ -160,8 +165,9 @@ pub async fn create(
     let expires_at = new.expires_at.into_iter().chain(latest_end).min();
     let mut db = app.db().await?;
     let tx = db.transaction().await?;
+    key_reach::require_room(&tx, &new.roles).await?;
     let secret: [u8; 32] = rand::random();
-    let key = format!("{PREFIX}{}", data_encoding::BASE64URL_NOPAD.encode(&secret));
+    let key = format!("{API_KEY_PREFIX}{}", data_encoding::BASE64URL_NOPAD.encode(&secret));
     let id = UserId::new();
     let sql = format!(
         "INSERT INTO api_keys (id, name, hash, roles, company_roles, created_by, expires_at)
@@ -180,7 +186,7 @@ pub async fn create(
         after: Some(json!({ "name": name, "roles": new.roles })),
         address: &client.address,
     };
-    audit::write(&tx, entry).await?;
+    key_reach::record(&tx, &new.roles, entry).await?;
     tx.commit().await?;
     Ok((StatusCode::CREATED, Json(CreatedApiKey { api_key, key })).into_response())
 }
@@ -216,10 +222,13 @@ pub struct ListedApiKey {
 }
 
 /// List the API keys that are not revoked, newest first, also those that have stopped working.
+///
+/// With the right for a company only, the list has the keys whose roles are all in that company.
 #[utoipa::path(get, path = "/v1/auth/api-keys", tag = "auth", operation_id = "list_api_keys", params(ApiKeysQuery),
     responses((status = 200, description = "The keys, without their secrets", body = Page<ListedApiKey>)))]
 pub async fn list(
     State(app): State<App>,
+    reach: KeyReach,
     Query(query): Query<ApiKeysQuery>,
 ) -> Result<Json<Page<ListedApiKey>>> {
     let paging = Paging { limit: query.limit, cursor: query.cursor };
@@ -227,10 +236,10 @@ pub async fn list(
     let before = parse_cursor::<UserId>(&paging)?.map(|id| id.0);
     let sql = format!(
         "SELECT {COLUMNS}, coalesce(expires_at <= now(), false) AS has_expired FROM api_keys
-         WHERE revoked_at IS NULL AND ($1::uuid IS NULL OR id < $1) ORDER BY id DESC LIMIT $2"
+         WHERE revoked_at IS NULL AND {IS_REACHED} AND ($2::uuid IS NULL OR id < $2) ORDER BY id DESC LIMIT $3"
     );
     let db = app.db().await?;
-    let rows = db::rows(&db, &sql, &[&before, &(limit + 1)]).await?;
+    let rows = db::rows(&db, &sql, &[&reach.parameter(), &before, &(limit + 1)]).await?;
     let rules = load(&db).await?;
     let (policy, mut keys) = (rules.compile(0).await?, Vec::new());
     for row in &rows {
@@ -249,23 +258,34 @@ pub async fn list(
 /// Revoke an API key, and the keys that were created with it. Their access tokens become invalid everywhere within seconds.
 #[utoipa::path(delete, path = "/v1/auth/api-keys/{id}", tag = "auth", operation_id = "revoke_api_key",
     params(("id" = UserId, Path, description = "The key's id")),
-    responses((status = 204, description = "The key was revoked")))]
+    responses(
+        (status = 204, description = "The key was revoked"),
+        (status = 403, description = "`exceeds-own-rights`: a colleague's key allows what the caller may not do",
+            body = ProblemDetails, content_type = "application/problem+json")))]
 pub async fn revoke(
     State(app): State<App>,
     authorized: Authorized,
+    reach: KeyReach,
     client: Client,
     Path(id): Path<UserId>,
 ) -> Result<StatusCode> {
     let mut db = app.db().await?;
     let tx = db.transaction().await?;
     feed::store::lock(&tx).await?;
-    let sql = "UPDATE api_keys SET revoked_at = now() WHERE id = $1 AND revoked_at IS NULL";
-    if db::run(&tx, sql, &[&id.0]).await? == 0 {
-        return Err(Problem::not_found("api key").into());
+    let sql = format!("SELECT {COLUMNS} FROM api_keys WHERE {IS_REACHED} AND id = $2 AND revoked_at IS NULL");
+    let row = db::row(&tx, &sql, &[&reach.parameter(), &id.0]).await?;
+    let found = from_row(&row.ok_or_else(|| Problem::not_found("api key"))?);
+    // As in a team, nobody takes away what they could not give back.
+    if !matches!(reach, KeyReach::All) && !authorized.is(Some(found.created_by)) {
+        let rules = load(&tx).await?;
+        for grant in &found.roles {
+            require_grantable(&authorized, &app.config.regions, &rules, grant)?;
+        }
     }
+    let sql = "UPDATE api_keys SET revoked_at = now() WHERE id = $1 AND revoked_at IS NULL";
     let made = key_rights::made_by(&tx, Some(id)).await?;
     let mut revoked = Vec::new();
-    for key in made.into_iter().map(|(key, _)| key).chain([id]) {
+    for (key, roles) in made.into_iter().chain([(id, found.roles)]) {
         db::run(&tx, sql, &[&key.0]).await?;
         let entry = audit::Entry {
             actor: Some(authorized.actor()?.user()),
@@ -275,7 +295,7 @@ pub async fn revoke(
             after: None,
             address: &client.address,
         };
-        audit::write(&tx, entry).await?;
+        key_reach::record(&tx, &roles, entry).await?;
         revoked.push(SessionId(key.0));
     }
     let position = feed::store::revoke_sessions(&tx, &revoked, app.tokens_expired_at()).await?;

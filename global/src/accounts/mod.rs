@@ -8,6 +8,7 @@ pub mod email;
 pub mod first_admin;
 pub mod grants;
 pub mod guests;
+mod key_reach;
 pub mod key_rights;
 pub mod login_keys;
 pub mod me;

@@ -248,7 +248,14 @@ pub async fn logout(State(app): State<App>, authorized: Authorized, client: Clie
         let mut db = app.db().await?;
         let tx = db.transaction().await?;
         store::lock(&tx).await?;
-        let position = store::revoke_sessions(&tx, &[claims.sid], app.tokens_expired_at()).await?;
+        // All tokens of an API key have one session, so ending it would void its future tokens too.
+        let is_key = db::row(&tx, "SELECT FROM api_keys WHERE id = $1", &[&claims.sub.0]).await?.is_some();
+        let position = if is_key {
+            let min_version = super::key_rights::token_version(&tx).await? + 1;
+            store::revoke_user(&tx, claims.sub, min_version, app.tokens_expired_at()).await?
+        } else {
+            store::revoke_sessions(&tx, &[claims.sid], app.tokens_expired_at()).await?
+        };
         tx.commit().await?;
         drop(db);
         app.feed.publish(position).await;

@@ -45,4 +45,10 @@ pub const CODES: &[ProblemCode] = &[
         "The company has 200 invitations that nobody has accepted, which is the limit.",
         "Withdraw those that are no longer needed.",
     ),
+    ProblemCode::new(
+        "too-many-keys",
+        &[409],
+        "The company has 100 API keys that are not revoked.",
+        "Revoke those that have expired or are no longer used.",
+    ),
 ];

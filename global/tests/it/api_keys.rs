@@ -3,6 +3,7 @@
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
+use crate::companies::{announce, column, grant, new_company};
 use crate::support::{Answer, PASSWORD, Service, start};
 
 const KEYS: &str = "/v1/auth/api-keys";
@@ -67,15 +68,15 @@ async fn a_key_loses_a_role_that_the_policy_extends_beyond_its_creator() {
         let rule = json!({"role": role, "region": "*", "resource": resource, "action": "*"});
         s.post("/v1/policies", &root, rule).await.expect(201)
     };
-    for (role, resource) in [("keeper", "api_key"), ("keeper", "audit"), ("reader", "audit")] {
+    for (role, resource) in [("keeper", "api_key"), ("keeper", "audit"), ("auditor", "audit")] {
         allow(role, resource).await;
     }
     s.put(&format!("/v1/users/{ann}/roles"), &root, json!([{"role": "keeper"}])).await.expect(200);
-    let key = create(&s, &s.token("ann").await, json!([{"role": "reader"}])).await.expect(201);
+    let key = create(&s, &s.token("ann").await, json!([{"role": "auditor"}])).await.expect(201);
     let token = token_of(&s, &key).await;
     allow("keeper", "movie").await;
     s.get("/v1/audit", &token).await.expect(200);
-    allow("reader", "user").await;
+    allow("auditor", "user").await;
     s.get("/v1/users", &token).await.problem(401, "invalid-token");
     exchange(&s, &key).await.problem(401, "invalid-client");
 
@@ -85,7 +86,7 @@ async fn a_key_loses_a_role_that_the_policy_extends_beyond_its_creator() {
     };
     assert_eq!(listed().await, json!(["suspended", []]));
     allow("keeper", "user").await;
-    assert_eq!(listed().await, json!(["active", [{"role": "reader"}]]));
+    assert_eq!(listed().await, json!(["active", [{"role": "auditor"}]]));
     let db = migrations::pool(&postgres.url("global"), 1).unwrap().get().await.unwrap();
     db.batch_execute("UPDATE api_keys SET expires_at = now()").await.unwrap();
     assert_eq!(listed().await, json!(["expired", []]));
@@ -129,4 +130,48 @@ async fn an_old_session_creates_a_key_only_with_the_password() {
     with(None).await.problem(403, "password-required");
     with(Some("a wrong guess")).await.problem(401, "invalid-credentials");
     with(Some(PASSWORD)).await.expect(201);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_manager_has_only_the_keys_of_the_company_and_none_above_the_own_rights() {
+    let (postgres, s) = start().await;
+    let (root, ann) = (s.token("root").await, s.sign_up("ann").await);
+    announce(&s, 3, &[]).await;
+    let (ours, theirs) = (new_company(&s, &root).await, new_company(&s, &root).await);
+    let ann_as = async |roles: Value| {
+        s.put(&format!("/v1/users/{ann}/roles"), &root, roles).await.expect(200);
+        s.token("ann").await
+    };
+    let (reader, customer) = (grant("reader", &ours), json!({"role": "customer"}));
+    let cinema = common::CinemaId::new(&"eu".parse().unwrap());
+    let in_cinema = json!({"role": "manager", "company_id": ours, "cinema_id": cinema});
+    let token = ann_as(json!([in_cinema, {"role": "manager", "region": "eu"}])).await;
+    s.get(KEYS, &token).await.problem(403, "forbidden");
+    create(&s, &token, json!([in_cinema])).await.problem(403, "forbidden");
+
+    let token = ann_as(json!([customer, grant("manager", &ours), grant("reader", &theirs)])).await;
+    let revoke = async |key: &Answer| s.delete(&format!("{KEYS}/{}", key.text("id")), &token).await;
+    for (role, status) in [(customer, 404), (grant("reader", &theirs), 404), (grant("owner", &ours), 403)] {
+        create(&s, &token, json!([reader, role])).await.problem(403, "exceeds-own-rights");
+        revoke(&create(&s, &root, json!([reader, role])).await.expect(201)).await.expect(status);
+    }
+    let key = create(&s, &token, json!([reader])).await.expect(201);
+    let listed = column(s.get(KEYS, &token).await, "roles");
+    assert_eq!(listed, [json!([reader]), json!([reader, grant("owner", &ours)])]);
+
+    // A logout ends the key's tokens, and not the key.
+    let of_key = token_of(&s, &key).await;
+    s.post("/v1/auth/logout", &of_key, json!({})).await.expect(204);
+    s.get("/v1/auth/verify", &of_key).await.problem(401, "invalid-token");
+    assert_eq!(roles_of(&s, &key).await, json!([reader]));
+
+    let db = migrations::pool(&postgres.url("global"), 1).unwrap().get().await.unwrap();
+    let sql = "INSERT INTO api_keys (id, name, hash, roles, company_roles, created_by)
+               SELECT gen_random_uuid(), 'Key', int4send(n), '[]', $1, gen_random_uuid() FROM generate_series(5, 100) n";
+    db.execute(sql, &[&json!([reader])]).await.unwrap();
+    create(&s, &token, json!([reader])).await.problem(409, "too-many-keys");
+    revoke(&key).await.expect(204);
+    exchange(&s, &key).await.problem(401, "invalid-client");
+    create(&s, &token, json!([reader])).await.expect(201);
+    assert_eq!(column(s.get("/v1/audit?action=api_key.revoke", &root).await, "company_id"), [json!(ours)]);
 }
