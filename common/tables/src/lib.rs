@@ -4,6 +4,7 @@
 //! Invariant: nothing is guessed silently. A value with one meaning is read in whatever form it is written; what the
 //! other rows of its column do not settle becomes a [`Question`]. No I/O; reading a large file blocks for seconds.
 
+mod cell;
 mod columns;
 mod dates;
 mod decode;
@@ -21,6 +22,7 @@ mod workbook;
 use serde::Deserialize;
 use types::{Problem, ProblemCode};
 
+pub use self::cell::text_cell;
 pub use self::columns::{Field, Kind};
 pub use self::report::{Change, Choice, Column, Format, Outcome, Question, Refusal, Report, RowReport};
 pub use self::row::Row;

@@ -9,6 +9,7 @@ pub mod problems;
 pub mod regions;
 pub mod shop;
 pub mod store;
+pub mod subscribers;
 pub mod team;
 
 use common::{CompanyId, FieldError, text};

@@ -126,7 +126,7 @@ fn csv_rows<T: ReportRow>(file: Vec<u8>, items: &[T], format: Format) -> anyhow:
                 Value::String(time) if field.ends_with("_local") => {
                     time.get(..16).unwrap_or_default().replace('T', " ")
                 }
-                Value::String(text) => escape(text),
+                Value::String(text) => tables::text_cell(text),
                 Value::Object(_) => {
                     let money = Money::deserialize(value)?;
                     currency = money.currency.to_string();
@@ -138,20 +138,6 @@ fn csv_rows<T: ReportRow>(file: Vec<u8>, items: &[T], format: Format) -> anyhow:
         writer.write_record(None::<&[u8]>)?;
     }
     finish(writer)
-}
-
-/// A spreadsheet would run a cell that begins like a formula, so that gets an apostrophe. Quotes keep a text in one cell.
-/// A spreadsheet that splits at another separator than the file's ignores them, so a part of the text that it would make a
-/// whole cell gets an apostrophe too.
-fn escape(text: &str) -> String {
-    const SEPARATORS: [char; 5] = [',', ';', '\t', '\r', '\n'];
-    let guarded = text.split_inclusive(SEPARATORS).enumerate().map(|(at, part)| {
-        let is_cell = at == 0 || part.ends_with(SEPARATORS);
-        let is_formula =
-            part.starts_with(['=', '+', '-', '@']) || (at == 0 && part.starts_with(['\t', '\r']));
-        if is_cell && is_formula { format!("'{part}") } else { part.to_owned() }
-    });
-    format!("\"{}\"", guarded.collect::<String>().replace('"', "\"\""))
 }
 
 #[cfg(test)]
