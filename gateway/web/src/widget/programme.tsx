@@ -113,10 +113,12 @@ const Film = ({ movie, shows, formats }: { movie: Feed['movies'][number]; shows:
 );
 
 /** A show that is not on sale stays a link: its page has the waiting list, or says when the sale opens. */
-const Time = ({ show, formats: { time, words } }: { show: Show; formats: Formats }) => (
+const Time = ({ show, formats: { time, date, words } }: { show: Show; formats: Formats }) => (
   <a class={show.status === 'on_sale' ? 'time' : 'time off'} href={show.url} target="_blank">
     <strong>{time(show.starts_at_local)}</strong>
     {[
+      // After midnight the date is not that of the chosen day.
+      !show.starts_at_local.startsWith(show.business_date) && date(show.starts_at_local),
       (words.status as Partial<Record<string, string>>)[show.status] ?? show.hall_name,
       show.delay_min && words.delay(show.delay_min),
       show.note,

@@ -162,7 +162,7 @@ walk('the pictures of a distributor’s schedule and the shop', async () => {
   await dialog.getByLabel('Email addresses').fill('returns@example.org');
   await picture(page, 'returns', dialog.getByText('in the four weeks before and after today'));
 
-  await page.setViewportSize({ width: 1100, height: 920 });
+  await page.setViewportSize({ width: 1200, height: 920 });
   await page.goto('/staff/shop');
   await page.getByLabel('Name of the shop').fill('Northern Lights');
   await page.getByLabel('Colour', { exact: true }).fill('#0b4f3a');

@@ -45,7 +45,7 @@ void test('the back office’s tag shows the programme on another site, and a vi
     country: 'US',
     time_zone: 'UTC',
   });
-  await post('/v1/shows', { ...showing, starts_at: `${dayIn(2)}T19:15:00Z` });
+  await post('/v1/shows', { ...showing, starts_at: `${dayIn(3)}T01:15:00Z` });
   await untilListed(cinema, () => true);
   await until(async () => !!(await get<Feed>(`/v1/cinemas/${cinema.id}/feed.json`)).brand.light);
   await office.reload();
@@ -80,7 +80,7 @@ void test('the back office’s tag shows the programme on another site, and a vi
 
   const [shop] = await Promise.all([
     page.context().waitForEvent('page'),
-    wide.getByRole('link', { name: /7:15\sPM/ }).click(),
+    wide.getByRole('link', { name: /^1:15\sAM \w+ \d+ Studio/ }).click(),
   ]);
   await shop.getByRole('button', { name: 'Continue to payment' }).click();
   await giveName(shop);
