@@ -7,7 +7,8 @@ import type { Cinema } from '../../api/types.ts';
 export type Grant = Visitor['roles'][number];
 
 export const isForStaff = ({ role }: Grant) => role !== 'customer' && role !== 'operator';
-export const isForPlanners = (grant: Grant) => isForStaff(grant) && grant.role !== 'employee';
+export const isForPlanners = (grant: Grant) =>
+  isForStaff(grant) && !['employee', 'reader', 'newsletter'].includes(grant.role);
 /** Whether it is limited to one company or cinema. */
 export const isScoped = (grant: Grant) => !!grant.company_id;
 

@@ -32,6 +32,12 @@ export const isManager = () => grants().some(isForPlanners);
 /** Whether the signed-in person runs the company of this cinema, or any company if there is no cinema. */
 export const isOwner = () =>
   isAdmin() || (workplace ? grantsIn(workplace) : grants()).some(({ role }) => role === 'owner' || role === 'admin');
+/** Whether the signed-in person manages all cinemas of this company or, without one, of any. */
+export const managesCompany = (id?: string) =>
+  isAdmin()
+  || grants().some(
+    grant => isForPlanners(grant) && isScoped(grant) && !grant.cinema_id && (!id || grant.company_id === id),
+  );
 export const mayAddCinemas = () => grants().some(grant => isForPlanners(grant) && !grant.cinema_id);
 /** The companies that the person's roles name. */
 export const ownCompanyIds = (): string[] => [...new Set(grants().flatMap(({ company_id }) => company_id ?? []))];

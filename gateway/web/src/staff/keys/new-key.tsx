@@ -1,12 +1,12 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 
 import { call } from '../../api/client.ts';
 import { useConfirmed } from '../../customer/account/confirmation.tsx';
 import { team } from '../../text/team.ts';
-import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { TextField } from '../frame/fields.tsx';
 import { Form } from '../frame/form.tsx';
+import { Secret } from '../frame/secret.tsx';
 import { Cancel, OwnPassword } from '../team/parts.tsx';
 import { explain, firstGrant, type Offer, RolesField } from '../team/roles.tsx';
 
@@ -26,7 +26,7 @@ export function NewKey({ offer, onCreated, onClose }: { offer: Offer; onCreated:
   return (
     <Dialog title={secret ? text.created : text.create} onClose={onClose}>
       {secret ? (
-        <Secret secret={secret} onClose={onClose} />
+        <Secret label={text.secret} hint={text.once} secret={secret} onClose={onClose} />
       ) : (
         <Form form={form} submit={text.create} explain={explain} actions={<Cancel onClose={onClose} />}>
           <TextField
@@ -52,30 +52,5 @@ export function NewKey({ offer, onCreated, onClose }: { offer: Offer; onCreated:
         </Form>
       )}
     </Dialog>
-  );
-}
-
-function Secret({ secret, onClose }: { secret: string; onClose: () => void }) {
-  const place = useRef<HTMLDivElement>(null);
-  const [isCopied, setCopied] = useState(false);
-  const select = () => {
-    const input = place.current!.querySelector('input')!;
-    input.focus();
-    input.select();
-  };
-  useEffect(select, []);
-  // If the browser refuses, the key is selected for copying by hand.
-  const copy = () => void navigator.clipboard.writeText(secret).then(() => setCopied(true), select);
-  return (
-    <div ref={place}>
-      <TextField label={text.secret} name="key" value={secret} onChange={select} hint={text.once} readOnly />
-      <p class="actions">
-        <Button primary onClick={copy}>
-          {text.copy}
-        </Button>
-        <Button onClick={onClose}>{text.done}</Button>
-        <span role="status">{isCopied && text.copied}</span>
-      </p>
-    </div>
   );
 }

@@ -14,8 +14,9 @@ import { mountOffice } from '../frame/staff-page.tsx';
 import { Loaded, PageHead, Table } from '../frame/table.tsx';
 import { type Directory, grantName, loadPlatform } from '../team/directory.ts';
 import { ACTIONS, More, type Page, RowButton } from '../team/parts.tsx';
-import { platformOffer } from '../team/roles.tsx';
+import { explain } from '../team/roles.tsx';
 import { NewKey } from './new-key.tsx';
+import { keyOffer } from './offer.ts';
 
 type Key = components['schemas']['Page_ListedApiKey']['items'][number];
 
@@ -70,6 +71,7 @@ mountOffice(title, function Keys({ cinemas }) {
   const keys = useLoad(() => load());
   const [isCreating, setCreating] = useState(false);
   const [revoked, setRevoked] = useState<Key>();
+  if (keys.problem?.status === 403) return <PageHead title={title} lead={text.forManagers} />;
   return (
     <>
       <PageHead title={title} lead={text.lead}>
@@ -100,16 +102,13 @@ mountOffice(title, function Keys({ cinemas }) {
         )}
       </Loaded>
       {isCreating && loaded.data && (
-        <NewKey
-          offer={platformOffer(loaded.data)}
-          onCreated={() => void keys.reload()}
-          onClose={() => setCreating(false)}
-        />
+        <NewKey offer={keyOffer(loaded.data)} onCreated={() => void keys.reload()} onClose={() => setCreating(false)} />
       )}
       {revoked && (
         <Confirm
           title={text.revokeTitle(revoked.name)}
           action={text.revoke}
+          explain={explain}
           onConfirm={() => call('delete', '/v1/auth/api-keys/{id}', { path: { id: revoked.id } }).then(keys.reload)}
           onClose={() => setRevoked(undefined)}
         >

@@ -7,7 +7,7 @@ export const mayRun = ({ id }: Company): boolean =>
   isAdmin()
   || !!visitor.value?.roles.some(
     ({ role, region, company_id, cinema_id }) =>
-      !['customer', 'partner', 'operator', 'employee', 'manager'].includes(role)
+      !['customer', 'partner', 'operator', 'employee', 'manager', 'reader', 'newsletter'].includes(role)
       && !region
       && !cinema_id
       && (company_id ?? id) === id,

@@ -49,7 +49,7 @@ export function platformOffer(platform: Platform): Offer {
   const regions: Places = platform.regions.map(region => [{ region }, text.region(region)]);
   const placesFor = (role: string) => {
     if (['admin', 'operator', 'customer'].includes(role)) return everywhere;
-    if (role === 'owner') return companies;
+    if (role === 'owner' || role === 'newsletter') return companies;
     return [...companies, ...cinemas, ...regions, ...(role === 'employee' || role === 'manager' ? [] : everywhere)];
   };
   return { directory: platform, roles: platform.roles, placesFor, most: 100 };

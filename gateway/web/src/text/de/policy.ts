@@ -26,6 +26,8 @@ export const policy: typeof en = {
     'company:read': 'Unternehmen sehen',
     'company:create': 'Unternehmen hinzufügen',
     'company:write': 'Unternehmen und Shop ändern',
+    'consent:read': 'Kunden für den Newsletter exportieren',
+    'event:read': 'Ereignisse lesen',
     'gift_code:read': 'Geschenkkarten und Gutscheine auflisten',
     'gift_code:issue': 'Geschenkkarten und Gutscheine ausgeben',
     'gift_code:block': 'Geschenkkarten und Gutscheine sperren',
@@ -62,5 +64,7 @@ export const policy: typeof en = {
     'user:roles': 'Jedem Konto Rollen geben',
     'user:reset_second_factor': 'Zweite Faktoren zurücksetzen',
     'voter:write': 'Voter ändern und Upgrades abschließen',
+    'webhook:read': 'Webhooks und ihre Zustellungen sehen',
+    'webhook:write': 'Webhooks ändern',
   },
 };

@@ -6,6 +6,8 @@ export const roles: typeof en = {
     manager: 'Leitung',
     owner: 'Inhaber',
     partner: 'Vertriebspartner',
+    reader: 'Nur lesen',
+    newsletter: 'Newsletter',
     customer: 'Kunde',
     operator: 'Betrieb',
     admin: 'Admin',

@@ -25,6 +25,9 @@ export const team: typeof en = {
       manager: 'Plant außerdem Vorstellungen, setzt Preise und liest Berichte.',
       owner: 'Verwaltet alle Kinos, das Unternehmen und sein Team.',
       partner: 'Verkauft an Gäste und sieht nur diese Verkäufe.',
+      reader:
+        'Liest Ereignisse, Berichte, Zahlungen und Buchungen samt Kontaktdaten. Ändert nichts und erhält keine Tickets.',
+      newsletter: 'Liest die Adressen der Kunden, die Neuigkeiten möchten, und sonst nichts.',
       admin: 'Darf alles.',
     },
   },
@@ -105,6 +108,7 @@ export const team: typeof en = {
   },
   keys: {
     lead: 'Programme melden sich mit einem Schlüssel statt eines Passworts an. Er hat nie mehr Rechte als sein Ersteller.',
+    forManagers: 'Nur wer alle Kinos eines Unternehmens leitet, verwaltet dessen Schlüssel.',
     create: 'Schlüssel erstellen',
     none: 'Es gibt keine API-Schlüssel.',
     nameHint: 'Wofür der Schlüssel ist.',
@@ -131,6 +135,7 @@ export const team: typeof en = {
     'team-full': 'Das Team hat keinen Platz für weitere Mitglieder.',
     'too-many-invitations': 'Es gibt zu viele offene Einladungen. Ziehen Sie zuerst einige zurück.',
     'too-many-messages': 'Zu viele Einladungen an diese Adresse oder von Ihnen. Bitte versuchen Sie es später.',
+    'too-many-keys': 'Das Unternehmen hat keinen Platz für weitere Schlüssel. Widerrufen Sie zuerst einen.',
     'too-many-companies': 'Die Plattform hat keinen Platz für weitere Unternehmen.',
     'upgrade-not-finished': 'Das muss warten, bis das Upgrade der Plattform abgeschlossen ist.',
   },

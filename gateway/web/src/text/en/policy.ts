@@ -26,6 +26,8 @@ export const policy = {
     'company:read': 'See the company',
     'company:create': 'Add companies',
     'company:write': 'Change the company and its shop',
+    'consent:read': 'Export the customers who want news',
+    'event:read': 'Read events',
     'gift_code:read': 'List gift cards and vouchers',
     'gift_code:issue': 'Issue gift cards and vouchers',
     'gift_code:block': 'Block gift cards and vouchers',
@@ -62,5 +64,7 @@ export const policy = {
     'user:roles': 'Give roles to any account',
     'user:reset_second_factor': 'Reset second factors',
     'voter:write': 'Change voters and finish upgrades',
+    'webhook:read': 'See webhooks and their deliveries',
+    'webhook:write': 'Change webhooks',
   } as Record<string, string>,
 };

@@ -6,6 +6,8 @@ export const roles = {
     manager: 'Manager',
     owner: 'Owner',
     partner: 'Sales partner',
+    reader: 'Read only',
+    newsletter: 'Newsletter',
     customer: 'Customer',
     operator: 'Operator',
     admin: 'Admin',

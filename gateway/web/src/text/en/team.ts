@@ -25,6 +25,9 @@ export const team = {
       manager: 'Also plans shows, sets prices and reads reports.',
       owner: 'Manages all cinemas, the company and its team.',
       partner: 'Sells to guests, and sees only those sales.',
+      reader:
+        'Reads events, reports, payments, and bookings with their customers’ contacts. Changes nothing and gets no tickets.',
+      newsletter: 'Reads the addresses of the customers who want news, and nothing else.',
       admin: 'May do everything.',
     } as Record<string, string>,
   },
@@ -104,6 +107,7 @@ export const team = {
   },
   keys: {
     lead: 'Programs sign in with a key instead of a password. A key never has more rights than its creator.',
+    forManagers: 'Only managers of all cinemas of a company manage its keys.',
     create: 'Create a key',
     none: 'There are no API keys.',
     nameHint: 'What the key is for.',
@@ -130,6 +134,7 @@ export const team = {
     'team-full': 'The team has room for no more members.',
     'too-many-invitations': 'There are too many open invitations. Withdraw some first.',
     'too-many-messages': 'Too many invitations were sent, to this address or by you. Please try again later.',
+    'too-many-keys': 'The company has room for no more keys. Revoke one first.',
     'too-many-companies': 'The platform has room for no more companies.',
     'upgrade-not-finished': 'This has to wait until the upgrade of the platform is finished.',
   } as Record<string, string>,

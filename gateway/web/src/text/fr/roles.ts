@@ -6,6 +6,8 @@ export const roles: typeof en = {
     manager: 'Responsable',
     owner: 'Propriétaire',
     partner: 'Revendeur',
+    reader: 'Lecture seule',
+    newsletter: 'Newsletter',
     customer: 'Client',
     operator: 'Opérateur',
     admin: 'Administrateur',

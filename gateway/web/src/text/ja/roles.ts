@@ -6,6 +6,8 @@ export const roles: typeof en = {
     manager: 'マネージャー',
     owner: 'オーナー',
     partner: '販売パートナー',
+    reader: '閲覧のみ',
+    newsletter: 'ニュースレター',
     customer: 'お客様',
     operator: '運用担当',
     admin: '管理者',

@@ -6,6 +6,8 @@ export const roles: typeof en = {
     manager: 'Kierownik',
     owner: 'Właściciel',
     partner: 'Partner handlowy',
+    reader: 'Tylko odczyt',
+    newsletter: 'Newsletter',
     customer: 'Klient',
     operator: 'Operator',
     admin: 'Administrator',

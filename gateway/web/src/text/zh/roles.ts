@@ -6,6 +6,8 @@ export const roles: typeof en = {
     manager: '经理',
     owner: '所有者',
     partner: '销售伙伴',
+    reader: '只读',
+    newsletter: '新闻邮件',
     customer: '顾客',
     operator: '运维人员',
     admin: '管理员',

@@ -1,0 +1,1 @@
+export { newsletter } from './en/newsletter.ts';
