@@ -158,6 +158,9 @@ async fn create_show(examples: &mut Examples, admin: &Client) -> String {
     for name in ["list_movies", "list_cinemas", "list_shows", "get_takings"] {
         examples.send(admin, name, &cinema, &[]).await;
     }
+    for name in ["programme_feed", "programme_calendar", "list_events"] {
+        examples.send(admin, name, &cinema, &[]).await;
+    }
     keep_books(examples, admin, &cinema).await;
     show
 }

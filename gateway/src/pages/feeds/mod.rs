@@ -39,10 +39,10 @@ enum Format {
 #[into_params(parameter_in = Query)]
 pub struct FeedQuery {
     /// The first business day. By default the feed begins with the shows that have not ended.
-    #[param(value_type = Option<String>, format = Date, example = "2026-12-28")]
+    #[param(value_type = Option<String>, format = Date, max_length = 10, example = "2026-12-28")]
     from: Option<Day>,
     /// The last business day. By default the feed has all coming shows.
-    #[param(value_type = Option<String>, format = Date, example = "2026-12-31")]
+    #[param(value_type = Option<String>, format = Date, max_length = 10, example = "2026-12-31")]
     to: Option<Day>,
     /// Of synopses, by default that of the cinema's country, and of the calendar's descriptions, by default English.
     #[param(pattern = "^[a-z]{2,3}$", max_length = 3, example = "de")]
