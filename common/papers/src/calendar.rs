@@ -9,6 +9,10 @@ use crate::{Formats, Order};
 const MAX_LINE_BYTES: usize = 75;
 /// How often subscribers should read a programme again.
 const REFRESH: &str = "PT1H";
+/// A calendar must have a component. This one displays nothing.
+const UTC_ZONE: &str = "BEGIN:VTIMEZONE\r\nTZID:UTC\r\nBEGIN:STANDARD\r\nDTSTART:19700101T000000\r\n\
+    TZOFFSETFROM:+0000\r\nTZOFFSETTO:+0000\r\nEND:STANDARD\r\nEND:VTIMEZONE\r\n";
+const END: &str = "END:VCALENDAR\r\n";
 
 /// A show in a programme.
 pub struct Screening<'a> {
@@ -68,7 +72,11 @@ pub fn programme<'a>(name: &str, shows: impl Iterator<Item = Screening<'a>>) -> 
             .done();
         calendar.push(event);
     }
-    text(&calendar)
+    let mut file = text(&calendar);
+    if calendar.components.is_empty() {
+        file.insert_str(file.len() - END.len(), UTC_ZONE);
+    }
+    file
 }
 
 fn empty() -> Calendar {
@@ -100,6 +108,13 @@ fn text(calendar: &Calendar) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_programme_without_shows_has_a_component() {
+        let file = programme("END:VCALENDAR", std::iter::empty());
+        assert!(file.contains("PT1H\r\nBEGIN:VTIMEZONE\r\nTZID:UTC\r\n"), "{file}");
+        assert!(file.ends_with("\r\nEND:VTIMEZONE\r\nEND:VCALENDAR\r\n"), "{file}");
+    }
 
     #[test]
     fn lines_of_any_length_are_folded_without_loss() {
