@@ -52,6 +52,10 @@ pub async fn ensure(api: &Api, account: &Account) -> anyhow::Result<()> {
             }
             let users = api.list(&format!("/v1/users?q={}", encode(&account.username))).await?;
             let user = users.iter().find(|u| u["username"] == account.username.as_str());
+            // Someone else's account with this name keeps its roles and its sessions.
+            if user.is_some_and(|u| u["email"] != sign_up["email"]) {
+                return Ok(());
+            }
             user.and_then(|u| u["id"].as_str()).map(str::to_owned)
         }
         Err(failure) => return Err(failure.into()),
