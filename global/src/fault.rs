@@ -52,21 +52,12 @@ impl Fault {
             Self::Problem(problem) => problem,
             Self::Pool(error) => unreachable_database(&error),
             // Without a server error the connection broke; a retry gets another connection.
-            Self::Database(error) if error.as_db_error().is_none() => unreachable_database(&error),
-            Self::Database(error) => match error.as_db_error().map(|e| e.code().code()) {
-                // Shutdown, insufficient resources, canceled by the statement timeout, a pooler
-                // without a server, a server that has become read-only, or the timeouts of `db::pool`.
-                Some(code)
-                    if ["57", "53", "08", "25006", "25P03", "55P03"]
-                        .iter()
-                        .any(|class| code.starts_with(class)) =>
-                {
-                    unreachable_database(&error)
-                }
-                _ => match migrations::unrepresentable_value(&error) {
-                    Some(message) => Problem::invalid("request", message),
-                    None => Problem::internal(DbErrorText(&error)),
-                },
+            Self::Database(error) if error.as_db_error().is_none() || migrations::is_outage(&error) => {
+                unreachable_database(&error)
+            }
+            Self::Database(error) => match migrations::unrepresentable_value(&error) {
+                Some(message) => Problem::invalid("request", message),
+                None => Problem::internal(DbErrorText(&error)),
             },
         }
     }

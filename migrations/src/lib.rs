@@ -278,3 +278,17 @@ pub fn unrepresentable_value(error: &tokio_postgres::Error) -> Option<&'static s
         _ => None,
     }
 }
+
+/// Whether the server or the connection failed, and not the statement.
+pub fn is_outage(error: &tokio_postgres::Error) -> bool {
+    // Shutdown or a statement's timeout, insufficient resources, a pooler without a server, a server that has become
+    // read-only, and the timeouts of idle transactions and of locks.
+    const CODES: [&str; 6] = ["57", "53", "08", "25006", "25P03", "55P03"];
+    match error.code() {
+        Some(state) => CODES.iter().any(|code| state.code().starts_with(code)),
+        None => {
+            error.is_closed()
+                || std::error::Error::source(error).is_some_and(<dyn std::error::Error>::is::<std::io::Error>)
+        }
+    }
+}

@@ -23,6 +23,7 @@ use crate::config::Config;
 use crate::contacts::Contacts;
 use crate::metrics::Metrics;
 use crate::origin::Origins;
+pub use crate::outage::db_failed;
 use crate::projection_queue::ProjectionQueue;
 use crate::providers::Provider;
 
@@ -202,10 +203,7 @@ impl App {
 
     /// A connection from the pool, or 503. Nothing has been changed then.
     pub async fn db(&self) -> Result<Object, Problem> {
-        self.pool.get().await.map_err(|error| {
-            tracing::warn!(%error, "no database connection");
-            Problem::unavailable("database-unavailable", "this region's database cannot be reached", 2)
-        })
+        self.pool.get().await.map_err(crate::outage::unreachable)
     }
 
     pub fn region(&self) -> &RegionName {
@@ -237,14 +235,5 @@ impl App {
             Some(home) if home != self.region() => Problem::not_owner(home, 0),
             _ => Problem::not_found(what),
         }
-    }
-}
-
-/// A database error inside a handler. Unless the request caused it, it is logged, and the response does not contain it.
-pub fn db_failed(error: impl std::fmt::Display + 'static) -> Problem {
-    let postgres = (&error as &dyn Any).downcast_ref();
-    match postgres.and_then(migrations::unrepresentable_value) {
-        Some(message) => Problem::invalid("request", message),
-        None => Problem::internal(error),
     }
 }

@@ -45,10 +45,8 @@ SELECT c.currency AS cinema_currency, coalesce(t.cash, 'on') AS cash, s.*,
 /// The till as the local tables have it.
 async fn find(app: &App, cinema: CinemaId, cashier: Option<UserId>) -> Result<Option<Till>, Problem> {
     let cashier = cashier.map(|cashier| cashier.0);
-    let row = app.db().await?.query_opt(TILL, &[&cinema.0, &cashier]).await.map_err(|error| {
-        tracing::warn!(%error, "cannot read a till");
-        Problem::unavailable("database-unavailable", "this region's database cannot be reached", 2)
-    })?;
+    let row =
+        app.db().await?.query_opt(TILL, &[&cinema.0, &cashier]).await.map_err(crate::outage::unreachable)?;
     let Some(row) = row else { return Ok(None) };
     Ok(Some(Till {
         cash: serde_json::from_value(row.get::<_, &str>("cash").into()).map_err(db_failed)?,
