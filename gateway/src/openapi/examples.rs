@@ -75,6 +75,7 @@ fn problems(codes: &Catalogue, status: &str, description: &str) -> Value {
         "421" => "not-owner",
         "422" => "invalid-request",
         "429" => "rate-limited",
+        "431" => "head-too-large",
         "502" => "upstream-broken",
         "503" => "region-unavailable",
         "504" => "upstream-timeout",

@@ -59,6 +59,8 @@ fn describe_problems(merged: &mut Value, services: [&mut Value; 2], codes: &Cata
 fn add_standard_errors(operation: &mut Value) {
     let has_body = operation.get("requestBody").is_some();
     let signed_in = operation["security"].as_array().is_some_and(|required| !required.is_empty());
+    let has_query =
+        operation["parameters"].as_array().is_some_and(|all| all.iter().any(|one| one["in"] == "query"));
     let standard = [
         ("400", "The request is malformed", true),
         ("401", "No valid access token", signed_in),
@@ -66,6 +68,7 @@ fn add_standard_errors(operation: &mut Value) {
         ("413", "The body is too large", has_body),
         ("422", "A field is invalid; `errors` names it", true),
         ("429", "Too many requests; retry after `Retry-After` seconds", true),
+        ("431", "The URL and the headers are too large", has_query),
         ("502", "The connection to the service broke; the request may have been processed", true),
         ("503", "Temporarily unavailable; retry after `Retry-After` seconds", true),
         ("504", "The service did not respond in time; the request may have been processed", true),

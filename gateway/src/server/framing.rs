@@ -64,8 +64,6 @@ impl DetectedError {
 
 /// More than hyper accepts, so that hyper rejects requests with too many headers.
 const MAX_HEADERS: usize = 256;
-/// A head beyond this size is rejected by hyper.
-const MAX_BUFFERED_HEAD: usize = 128 * 1024;
 
 #[derive(Debug)]
 enum State {
@@ -162,7 +160,11 @@ fn parse_head<'a>(
             let next = check_head(&whole[..end], request.headers, max_head_bytes, detected);
             (next, &bytes[end - received_before..])
         }
-        Ok(httparse::Status::Partial) if whole.len() <= MAX_BUFFERED_HEAD => {
+        Ok(httparse::Status::Partial) if whole.len() >= max_head_bytes => {
+            detected.set(FramingError::HeadTooLarge);
+            (State::Stopped, &[])
+        }
+        Ok(httparse::Status::Partial) => {
             let received = if received_before == 0 { bytes.to_vec() } else { std::mem::take(received) };
             (State::Head(received), &[])
         }

@@ -11,7 +11,8 @@ use std::time::Duration;
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::time::Sleep;
 
-use super::framing::{DetectedError, FramingParser};
+use super::framing::{DetectedError, FramingError, FramingParser};
+use super::malformed::complete_refusal;
 use crate::proxy::{MAX_DISCARD_TIME, MAX_DISCARDED_BYTES};
 
 /// After this many bytes a connection yields to the others of its worker. tokio's own limit counts reads and allows
@@ -30,6 +31,8 @@ pub struct CheckedStream<T> {
     read_in_turn: usize,
     /// Set after the sending side is closed: when to stop discarding, and after how many more bytes.
     closing: Option<(Pin<Box<Sleep>>, usize)>,
+    /// The unsent bytes of the response that replaces hyper's own refusal. A flush sends them.
+    refusal: Vec<u8>,
 }
 
 impl<T> CheckedStream<T> {
@@ -47,7 +50,18 @@ impl<T> CheckedStream<T> {
             timer: None,
             read_in_turn: 0,
             closing: None,
+            refusal: Vec::new(),
         }
+    }
+
+    fn replace_refusal(&mut self, written: &[u8]) -> bool {
+        if self.detected.get() == Some(FramingError::HeadTooLarge)
+            && let Some(complete) = complete_refusal(written)
+        {
+            self.refusal = complete.into_bytes();
+            return true;
+        }
+        false
     }
 
     /// Starts the timer when a write becomes pending, and turns the write into an error when the timer expires.
@@ -82,6 +96,9 @@ impl<T: AsyncRead + Unpin> AsyncRead for CheckedStream<T> {
 impl<T: AsyncRead + AsyncWrite + Unpin> AsyncWrite for CheckedStream<T> {
     fn poll_write(self: Pin<&mut Self>, cx: &mut Context<'_>, buf: &[u8]) -> Poll<io::Result<usize>> {
         let this = self.get_mut();
+        if this.replace_refusal(buf) {
+            return Poll::Ready(Ok(buf.len()));
+        }
         let write = Pin::new(&mut this.inner).poll_write(cx, buf);
         this.with_timeout(cx, write)
     }
@@ -92,6 +109,11 @@ impl<T: AsyncRead + AsyncWrite + Unpin> AsyncWrite for CheckedStream<T> {
         bufs: &[io::IoSlice<'_>],
     ) -> Poll<io::Result<usize>> {
         let this = self.get_mut();
+        if let [buf] = bufs
+            && this.replace_refusal(buf)
+        {
+            return Poll::Ready(Ok(buf.len()));
+        }
         let write = Pin::new(&mut this.inner).poll_write_vectored(cx, bufs);
         this.with_timeout(cx, write)
     }
@@ -102,6 +124,14 @@ impl<T: AsyncRead + AsyncWrite + Unpin> AsyncWrite for CheckedStream<T> {
 
     fn poll_flush(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
         let this = self.get_mut();
+        while !this.refusal.is_empty() {
+            let write = Pin::new(&mut this.inner).poll_write(cx, &this.refusal);
+            let sent = ready!(this.with_timeout(cx, write))?;
+            if sent == 0 {
+                return Poll::Ready(Err(io::ErrorKind::WriteZero.into()));
+            }
+            this.refusal.drain(..sent);
+        }
         let flush = Pin::new(&mut this.inner).poll_flush(cx);
         this.with_timeout(cx, flush)
     }

@@ -72,7 +72,7 @@ impl Malformed {
     }
 
     pub fn response(self, region: &HeaderValue, peer: SocketAddr) -> Response {
-        let id = format!("req_{}", common::clock::uuid_v7().simple());
+        let id = new_request_id();
         tracing::info!(request_id = id, peer = %peer.ip(), form = self.as_str(), "rejected a malformed request");
         let mut response = self.problem().render(Some(&id));
         let headers = response.headers_mut();
@@ -86,6 +86,23 @@ impl Malformed {
         }
         response
     }
+}
+
+fn new_request_id() -> String {
+    format!("req_{}", common::clock::uuid_v7().simple())
+}
+
+/// When a head fills its buffer, hyper responds by itself and without a body. Adds the problem if `written` is that response.
+pub fn complete_refusal(written: &[u8]) -> Option<String> {
+    let head = str::from_utf8(written).ok().filter(|head| head.starts_with("HTTP/1.1 431 "))?;
+    let (before, after) = head.split_once("content-length: 0\r\n")?;
+    let (id, form) = (new_request_id(), Malformed::Framing(FramingError::HeadTooLarge));
+    tracing::info!(request_id = id, form = form.as_str(), "rejected a malformed request");
+    let body = form.problem().to_json(Some(&id)).to_string();
+    let length = body.len();
+    Some(format!(
+        "{before}content-type: application/problem+json\r\ncontent-length: {length}\r\n{REQUEST_ID}: {id}\r\n{after}{body}"
+    ))
 }
 
 pub fn check(method: &Method, uri: &Uri, version: Version, headers: &HeaderMap) -> Option<Malformed> {

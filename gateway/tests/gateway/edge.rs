@@ -171,7 +171,8 @@ async fn malformed_requests_are_rejected_and_smuggle_no_other_request() {
         ("dot segments", get("/v1/cinemas/../../openapi.json", "Host: a"), "400", "dot segments"),
         ("encoded dot segments", get("/v1/cinemas/x/%2e%2E/%2e%2e/x", "Host: a"), "400", "dot segments"),
         ("an encoded slash", get("/v1/cinemas/x%2Fhalls", "Host: a"), "400", "dot segments"),
-        ("a head too large", get("/v1/movies", &format!("Host: a\r\nX-A: {long}")), "431", ""),
+        ("a head too large", get("/v1/movies", &format!("Host: a\r\nX-A: {long}")), "431", "head-too-large"),
+        ("a head without an end", format!("GET /v1/movies?q={long}"), "431", "head-too-large"),
         ("a target too long", get(&format!("/v1/movies?q={}", "x".repeat(70_000)), "Host: a"), "4", ""),
         ("too many headers", get("/v1/movies", &format!("{many}Host: a")), "431", ""),
         (
