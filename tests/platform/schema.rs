@@ -88,14 +88,30 @@ def lines(ctx, value):
 /// Configuration files of schemathesis.
 const GENERATED_IDS: &str = "generated.toml";
 const REAL_IDS: &str = "real.toml";
+/// The start of both files. The default list of refusals lacks those for size: 413 and 431.
+const REFUSALS: &str = r#"[checks.negative_data_rejection]
+expected-statuses = [400, 401, 403, 404, 405, 406, 409, 413, 415, 422, 428, 429, 431, "5xx"]
+"#;
 
 const CASES_PER_OPERATION: u32 = 8;
 const SHORT_CASES_PER_OPERATION: u32 = 2;
 
-const ALL_PHASES: &str = "examples,coverage,fuzzing,stateful";
+/// The arguments that select the work of one run of schemathesis. Each run must end before its access token does.
+type Part = &'static [&'static str];
+const FUZZING: Part = &["--phases", "fuzzing"];
+const EXAMPLES_AND_FUZZING: Part = &["--phases", "examples,fuzzing"];
+const STATEFUL: Part = &["--phases", "stateful"];
+const ALL_AT_ONCE: Part = &["--phases", "examples,coverage,fuzzing,stateful"];
+const ALL_PARTS: &[Part] = &[
+    EXAMPLES_AND_FUZZING,
+    &["--phases", "coverage", "--exclude-method-regex", "^(?!GET)"],
+    &["--phases", "coverage", "--exclude-method-regex", "^(?!POST)"],
+    &["--phases", "coverage", "--exclude-method-regex", "^(GET|POST)"],
+    STATEFUL,
+];
 /// The phase `coverage` sends the same requests for every caller. Those of an admin and of a customer, who have the most
 /// and the fewest permissions, are enough.
-const RANDOM_PHASES: &str = "examples,fuzzing,stateful";
+const RANDOM_PARTS: &[Part] = &[EXAMPLES_AND_FUZZING, STATEFUL];
 /// The short form calls every operation, but runs the slow phases `coverage` and `stateful` only on these paths.
 const SHORT_PATHS_WITH_IDS: &str = r"^/v1/(reservations|payments|tickets)/\{id\}";
 
@@ -114,23 +130,23 @@ pub async fn walk(world: Arc<World>) {
         );
     }
     let folder = tempfile::tempdir().unwrap();
-    std::fs::write(folder.path().join(GENERATED_IDS), "").unwrap();
+    std::fs::write(folder.path().join(GENERATED_IDS), REFUSALS).unwrap();
     std::fs::write(folder.path().join("serializer.py"), SERIALIZER).unwrap();
     // A new admin instead of the platform's own, so that changes to the account do not affect later journeys.
-    // Each run gets its account when it starts, because two runs can outlast an access token.
     let new_admin = || async { world.new_staff("eu", json!([{"role": "admin"}])).await.client };
     let admin = new_admin().await;
     std::fs::write(folder.path().join(REAL_IDS), real_ids(world, &admin).await).unwrap();
-    let employee = world.new_staff("eu", json!([{"role": "employee", "region": "eu"}]));
-    let customer = world.customer("eu").await.client;
+    let new_employee =
+        || async { world.new_staff("eu", json!([{"role": "employee", "region": "eu"}])).await.client };
+    let new_customer = || async { world.customer("eu").await.client };
 
     let before = rules(&admin).await;
     let cases = std::env::var("E2E_SCHEMA_CASES").ok();
     let default_cases = if is_long() { CASES_PER_OPERATION } else { SHORT_CASES_PER_OPERATION };
-    let [for_admin, for_employee, for_customer] = if is_long() {
-        [ALL_PHASES, RANDOM_PHASES, ALL_PHASES]
+    let [for_admin, for_employee, for_customer, for_real_ids]: [&[Part]; 4] = if is_long() {
+        [ALL_PARTS, RANDOM_PARTS, ALL_PARTS, ALL_PARTS]
     } else {
-        ["examples,fuzzing", "fuzzing", "fuzzing"]
+        [&[EXAMPLES_AND_FUZZING], &[FUZZING], &[FUZZING], &[ALL_AT_ONCE]]
     };
     let gateway = UnlimitedGateway::start(world).await;
     let schemathesis = Schemathesis {
@@ -144,16 +160,14 @@ pub async fn walk(world: Arc<World>) {
     let (first, second) = tokio::join!(
         async {
             [
-                schemathesis.run("an admin", &admin, GENERATED_IDS, for_admin).await,
-                schemathesis.run("an employee", &employee.await.client, GENERATED_IDS, for_employee).await,
+                schemathesis.run_parts("an admin", new_admin, GENERATED_IDS, for_admin).await,
+                schemathesis.run_parts("an employee", new_employee, GENERATED_IDS, for_employee).await,
             ]
         },
         async {
             [
-                schemathesis.run("a customer", &customer, GENERATED_IDS, for_customer).await,
-                schemathesis
-                    .run("an admin with existing ids", &new_admin().await, REAL_IDS, ALL_PHASES)
-                    .await,
+                schemathesis.run_parts("a customer", new_customer, GENERATED_IDS, for_customer).await,
+                schemathesis.run_parts("an admin with existing ids", new_admin, REAL_IDS, for_real_ids).await,
             ]
         },
     );
@@ -165,7 +179,7 @@ pub async fn walk(world: Arc<World>) {
         let response = admin.request(Method::DELETE, "/v1/policies").json(rule.clone()).await;
         assert!(response.status.is_success(), "{response}");
     }
-    assert!(failed.is_empty(), "the responses do not match the document\n{}", failed.join("\n\n"));
+    assert!(failed.is_empty(), "the responses do not match the document\n{}", failed.join("\n"));
 }
 
 struct Schemathesis {
@@ -177,14 +191,31 @@ struct Schemathesis {
 }
 
 impl Schemathesis {
-    /// Returns what it found, if it found a fault.
-    async fn run(&self, caller: &str, client: &Client, config: &str, phases: &str) -> Option<String> {
+    /// Runs each part with a new account, and returns the names of the runs that failed.
+    async fn run_parts<F: Future<Output = Client>>(
+        &self,
+        caller: &str,
+        new_account: impl Fn() -> F,
+        config: &str,
+        parts: &[Part],
+    ) -> Vec<String> {
+        let mut faults = Vec::new();
+        for part in parts {
+            let caller = format!("{caller} ({})", part.join(" "));
+            faults.extend(self.run(&caller, &new_account().await, config, part).await);
+        }
+        faults
+    }
+
+    /// Prints what it found, and returns the name of the run if that is a fault.
+    async fn run(&self, caller: &str, client: &Client, config: &str, part: Part) -> Option<String> {
         let Self { url, seed, .. } = self;
         let mut command = tokio::process::Command::new(&self.program);
         command
             .args(["--config-file", config, "run", &format!("{url}/v1/openapi.json"), "--url", url])
             .args(["--header", &format!("Authorization: Bearer {}", client.token())])
-            .args(["--checks", CHECKS, "--phases", phases])
+            .args(["--checks", CHECKS])
+            .args(part)
             .args(["--max-examples", &self.cases.to_string(), "--seed", &seed.to_string()])
             // One worker: ast.parse of CPython 3.11 fails at random when threads call it at once.
             .args(["--workers", "1", "--request-timeout", "40"])
@@ -216,7 +247,12 @@ impl Schemathesis {
         // If the token had been revoked, schemathesis would have tested only 401 responses.
         client.get("/v1/me").await.ok(200);
         let stderr = String::from_utf8_lossy(&output.stderr);
-        (!output.status.success()).then(|| format!("as {caller}:\n{stdout}\n{stderr}"))
+        if output.status.success() {
+            return None;
+        }
+        // At once, because a later run may end the journey.
+        step(&format!("{stdout}\n{stderr}"));
+        Some(format!("as {caller}"))
     }
 }
 
@@ -275,7 +311,7 @@ async fn real_ids(world: &World, admin: &Client) -> String {
         ("users", world.customer("eu").await.id),
         ("companies", crate::roles::new_company(world, admin).await),
     ];
-    let mut config = String::new();
+    let mut config = REFUSALS.to_owned();
     for (kind, id) in ids {
         writeln!(config, "[[operations]]\ninclude-path-regex = '^/v1/{kind}/\\{{id\\}}'").unwrap();
         writeln!(config, "parameters = {{ \"path.id\" = \"{id}\" }}\n").unwrap();
