@@ -46,7 +46,7 @@ export const ProblemPage = ({ problem, retry }: Props) => (
     <h1>{problem?.status === 404 ? problems.notFoundTitle : problems.title}</h1>
     <p>{problem && problemText(problem)}</p>
     <p class="actions">
-      {retry && problem?.status !== 404 && (
+      {retry && problem?.status !== 404 && problem?.status !== 403 && (
         <Button primary onClick={retry}>
           {ui.retry}
         </Button>
