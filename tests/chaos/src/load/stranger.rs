@@ -75,7 +75,9 @@ impl Load {
         let near = get(format!("/v1/cinemas?near={},{}", PLACE.0, PLACE.1));
         let (cinemas, name) = (json_of(near).await.context("the cinemas")?, cinema_name(place));
         let cinema = items(&cinemas).iter().find(|cinema| cinema["name"] == name.as_str());
-        let cinema = cinema.and_then(|cinema| cinema["id"].as_str()).context("the cinema is not listed")?;
+        let cinema = cinema.and_then(|cinema| cinema["id"].as_str()).with_context(|| {
+            format!("the cinema is not listed; incomplete regions: {}", cinemas["incomplete_regions"])
+        })?;
         json_of(get(format!("/v1/cinemas/{cinema}"))).await.context("the cinema")?;
         let shows = json_of(get(format!("/v1/shows?cinema_id={cinema}"))).await.context("the programme")?;
         let shows = items(&shows);
