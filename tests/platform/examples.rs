@@ -155,10 +155,15 @@ async fn create_show(examples: &mut Examples, admin: &Client) -> String {
     (other["hall_id"], other["movie_id"], other["starts_at"]) = (json!(hall), json!(movie), json!(later));
     let other = text(&admin.post_once("/v1/shows", other).await.ok(201), "id");
     examples.send(admin, "change_hall", &other, &[("hall_id", &hall)]).await;
-    for name in ["list_movies", "list_cinemas", "list_shows", "get_takings"] {
-        examples.send(admin, name, &cinema, &[]).await;
-    }
-    for name in ["programme_feed", "programme_calendar", "list_events"] {
+    for name in [
+        "list_movies",
+        "list_cinemas",
+        "list_shows",
+        "get_takings",
+        "programme_feed",
+        "programme_calendar",
+        "list_events",
+    ] {
         examples.send(admin, name, &cinema, &[]).await;
     }
     keep_books(examples, admin, &cinema).await;
