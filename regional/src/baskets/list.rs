@@ -21,6 +21,7 @@ pub(super) struct BasketQuery {
     #[param(value_type = Option<String>, format = Date, example = "2026-12-18")]
     date: Option<Date>,
     /// Only the basket with this number.
+    #[param(format = Int64, maximum = 4_294_967_295_u32)]
     number: Option<u32>,
     /// Only the basket that sold this reservation, on whichever day.
     reservation_id: Option<ReservationId>,

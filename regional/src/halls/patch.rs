@@ -32,7 +32,7 @@ pub struct HallPatch {
     pub retired: Option<bool>,
     /// The `revision` of the caller's copy. If the hall has another one, the change is rejected.
     #[serde(deserialize_with = "present")]
-    #[schema(nullable = false, minimum = 0)]
+    #[schema(nullable = false, minimum = 0, format = Int64, maximum = 4_294_967_295_u32)]
     pub revision: Option<u32>,
 }
 

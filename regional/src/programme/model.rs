@@ -53,6 +53,7 @@ pub struct ShowChange {
 pub struct ShowRemoval {
     pub id: ShowId,
     /// It is a conflict if the show has another `revision`.
+    #[schema(format = Int64, maximum = 4_294_967_295_u32)]
     pub if_revision: Option<u32>,
     #[schema(min_length = 1, max_length = 200, example = "the projector failed")]
     pub reason: String,

@@ -35,6 +35,7 @@ pub struct NewHallChange {
     #[schema(max_items = 5000)]
     cancel: Option<Vec<ReservationId>>,
     /// The show's `revision` that the caller has seen.
+    #[schema(format = Int64, maximum = 4_294_967_295_u32)]
     if_revision: Option<u32>,
 }
 

@@ -90,6 +90,7 @@ pub struct ShowPatch {
     pub visibility: Option<Visibility>,
     /// The `revision` that the caller has seen. Unlike the `ETag`, it does not change with sales.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(format = Int64, maximum = 4_294_967_295_u32)]
     pub if_revision: Option<u32>,
 }
 
