@@ -1,5 +1,7 @@
 //! Turns: the measurements of one design under one load, alternating with those of the others.
 
+use std::time::Instant;
+
 use futures::future::BoxFuture;
 use hdrhistogram::Histogram;
 use marquee::launcher::Progress;
@@ -89,6 +91,20 @@ pub async fn take_turns(turns: &[Turn], pace: Schedule, progress: &Progress) -> 
         }
     }
     Ok(turns.iter().zip(&rounds).map(|(turn, rounds)| line(&turn.design, turn.work, rounds)).collect())
+}
+
+/// One request after the other for the time of a turn, and at least one.
+pub async fn repeat<F: Future<Output = anyhow::Result<()>>>(
+    pace: Schedule,
+    request: impl Fn() -> F,
+) -> anyhow::Result<Measurement> {
+    let (started, mut measured) = (Instant::now(), Measurement::default());
+    while measured.done == 0 || started.elapsed() < pace.time {
+        let sent = Instant::now();
+        request().await?;
+        measured.record(sent);
+    }
+    Ok(Measurement { seconds: started.elapsed().as_secs_f64(), ..measured })
 }
 
 /// The line for rounds that were measured elsewhere.

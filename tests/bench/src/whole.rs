@@ -30,6 +30,7 @@ pub struct WholePlan {
     mixed_rate: f64,
     /// The number of shows, for `Spread::Even`.
     shows: u32,
+    listed_shows: usize,
     customers: usize,
     /// The clients of benchmarks over HTTP.
     http_clients: usize,
@@ -50,6 +51,7 @@ impl WholePlan {
             rate: 1_000.0,
             mixed_rate: 300.0,
             shows: 1_000,
+            listed_shows: 200,
             customers: CUSTOMERS,
             http_clients: 64,
             watchers: 10_000,
@@ -74,6 +76,7 @@ impl WholePlan {
             rate: 50.0,
             mixed_rate: 100.0,
             shows: 60,
+            listed_shows: 8,
             customers: CUSTOMERS,
             http_clients: 64,
             watchers: 50,
@@ -106,7 +109,9 @@ impl WholePlan {
 }
 
 /// The benchmarks, in the order in which they run.
-const PARTS: [&str; 13] = [
+const PARTS: [&str; 14] = [
+    // First, because it would count the work that the others leave behind.
+    "lists",
     "hot",
     "hot-popular",
     "hot-open",
@@ -220,6 +225,7 @@ async fn part(
     };
     let reads = ReadPlan { pace, clients: plan.http_clients };
     match name {
+        "lists" => http::lists::lists(data, plan.listed_shows, pace, progress).await,
         "hot" => core(Spread::Hot, Demand::Distinct, Vec::new()).await,
         "hot-popular" => core(Spread::Hot, Demand::Popular, Vec::new()).await,
         "hot-open" => core(Spread::Hot, Demand::Distinct, vec![plan.rate]).await,

@@ -14,6 +14,7 @@ use serde_json::Value;
 
 /// The benchmarks, and the designs that each must have measured.
 const PARTS: &[(&str, &[&str])] = &[
+    ("lists", &["one cinema", "2 shows", "8 shows"]),
     ("hot", &["naive", "best single statement", "lock service", "marquee", "limit", "limit, journal alone"]),
     ("hot-popular", &["naive", "best single statement", "lock service", "marquee"]),
     ("hot-open", &["naive", "best single statement", "lock service", "marquee"]),

@@ -8,6 +8,7 @@ pub(super) mod children;
 mod connection;
 mod events;
 pub mod gateway;
+pub mod lists;
 pub mod mixed;
 mod naive;
 mod nginx;

@@ -4,7 +4,6 @@
 //! cannot sell in the past.
 
 use std::path::Path;
-use std::time::Instant;
 
 use anyhow::{Context, ensure};
 use common::{CinemaId, clock};
@@ -18,8 +17,8 @@ use serde_json::json;
 
 use super::stage::{Stage, seat_name};
 use crate::database::server;
-use crate::designs::{Measurement, SEATS_A_BOOKING};
-use crate::turns::{Turn, Work, take_turns};
+use crate::designs::SEATS_A_BOOKING;
+use crate::turns::{Turn, Work, repeat, take_turns};
 use crate::{Report, Schedule, Target};
 
 /// The days of sales of the two cinemas.
@@ -144,19 +143,4 @@ async fn read_all(api: &Api, cinema: &str, from: Date, to: Date, tickets: u32) -
         }
     }
     Ok(())
-}
-
-/// Measures `read` at least once.
-async fn repeat<F: Future<Output = anyhow::Result<()>>>(
-    pace: Schedule,
-    read: impl Fn() -> F,
-) -> anyhow::Result<Measurement> {
-    let (started, mut measured) = (Instant::now(), Measurement::default());
-    while measured.done == 0 || started.elapsed() < pace.time {
-        let sent = Instant::now();
-        read().await?;
-        measured.latencies_us.push(u32::try_from(sent.elapsed().as_micros()).unwrap_or(u32::MAX));
-        measured.done += 1;
-    }
-    Ok(Measurement { seconds: started.elapsed().as_secs_f64(), ..measured })
 }
