@@ -133,7 +133,7 @@ pub fn with_edge(routes: Router, edge: Edge) -> Router {
 }
 
 /// Ids sort by time. The random part comes from the process's own generator, which saves a system call.
-fn new_request_id() -> String {
+pub fn new_request_id() -> String {
     let millis = u64::try_from(crate::clock::now().as_millisecond()).unwrap_or_default();
     let id = uuid::Builder::from_unix_timestamp_millis(millis, &rand::random()).into_uuid();
     format!("req_{}", id.simple())

@@ -15,7 +15,7 @@ mod server;
 pub use api::{documented, guarded, problem};
 pub use edge::{
     DEADLINE, Deadline, Edge, MAX_BODY_BYTES, REGION, REQUEST_ID, RequestContext, RequestId, STANDS_IN_FOR,
-    TRACEPARENT, stop_signal, with_edge,
+    TRACEPARENT, new_request_id, stop_signal, with_edge,
 };
 pub use etag::{Conditions, with_etag};
 pub use extract::{

@@ -62,7 +62,7 @@ impl DetectedError {
     }
 }
 
-/// More than hyper accepts, so that hyper rejects requests with too many headers.
+/// The most headers that this parser reads. If the settings allow more, hyper alone handles such a head.
 const MAX_HEADERS: usize = 256;
 
 #[derive(Debug)]
@@ -86,17 +86,23 @@ enum ChunkState {
     Trailers(bool),
 }
 
+#[derive(Clone, Copy, Debug)]
+pub struct HeadLimits {
+    /// hyper only limits its buffer, and a head that arrives in one piece may be longer.
+    pub bytes: usize,
+    pub headers: usize,
+}
+
 /// Parses the request framing of one connection.
 #[derive(Debug)]
 pub struct FramingParser {
     state: State,
-    /// The limit of a head. hyper only limits its buffer, and a head that arrives in one piece may be longer.
-    max_head_bytes: usize,
+    limits: HeadLimits,
 }
 
 impl FramingParser {
-    pub fn new(max_head_bytes: usize) -> Self {
-        Self { state: State::Head(Vec::new()), max_head_bytes }
+    pub fn new(limits: HeadLimits) -> Self {
+        Self { state: State::Head(Vec::new()), limits }
     }
 
     /// Whether the last request's body is incomplete.
@@ -110,7 +116,7 @@ impl FramingParser {
                 State::Stopped => return,
                 State::Head(received) => {
                     let mut received = std::mem::take(received);
-                    let (next, rest) = parse_head(&mut received, bytes, self.max_head_bytes, detected);
+                    let (next, rest) = parse_head(&mut received, bytes, self.limits, detected);
                     self.state = next;
                     rest
                 }
@@ -141,7 +147,7 @@ impl FramingParser {
 fn parse_head<'a>(
     received: &mut Vec<u8>,
     bytes: &'a [u8],
-    max_head_bytes: usize,
+    limits: HeadLimits,
     detected: &DetectedError,
 ) -> (State, &'a [u8]) {
     let received_before = received.len();
@@ -155,18 +161,22 @@ fn parse_head<'a>(
     // Left uninitialised, because requests usually have only a few headers.
     let mut headers = [const { MaybeUninit::uninit() }; MAX_HEADERS];
     let mut request = httparse::Request::new(&mut []);
-    match request.parse_with_uninit_headers(whole, &mut headers) {
+    match request.parse_with_uninit_headers(whole, &mut headers[..limits.headers.min(MAX_HEADERS)]) {
         Ok(httparse::Status::Complete(end)) => {
-            let next = check_head(&whole[..end], request.headers, max_head_bytes, detected);
+            let next = check_head(&whole[..end], request.headers, limits.bytes, detected);
             (next, &bytes[end - received_before..])
         }
-        Ok(httparse::Status::Partial) if whole.len() >= max_head_bytes => {
+        Ok(httparse::Status::Partial) if whole.len() >= limits.bytes => {
             detected.set(FramingError::HeadTooLarge);
             (State::Stopped, &[])
         }
         Ok(httparse::Status::Partial) => {
             let received = if received_before == 0 { bytes.to_vec() } else { std::mem::take(received) };
             (State::Head(received), &[])
+        }
+        Err(httparse::Error::TooManyHeaders) if limits.headers <= MAX_HEADERS => {
+            detected.set(FramingError::HeadTooLarge);
+            (State::Stopped, &[])
         }
         _ => (State::Stopped, &[]),
     }
@@ -263,7 +273,8 @@ mod tests {
 
     /// The error that is detected when the bytes arrive in pieces of `size`.
     fn detect(bytes: &str, size: usize) -> Option<FramingError> {
-        let (mut parser, detected) = (FramingParser::new(300), DetectedError::default());
+        let (mut parser, detected) =
+            (FramingParser::new(HeadLimits { bytes: 300, headers: 100 }), DetectedError::default());
         for piece in bytes.as_bytes().chunks(size) {
             parser.parse(piece, &detected);
         }

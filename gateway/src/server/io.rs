@@ -8,11 +8,13 @@ use std::sync::Arc;
 use std::task::{Context, Poll, ready};
 use std::time::Duration;
 
+use axum::response::Response;
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::time::Sleep;
 
-use super::framing::{DetectedError, FramingError, FramingParser};
-use super::malformed::complete_refusal;
+use super::framing::{DetectedError, FramingError, FramingParser, HeadLimits};
+use super::malformed::{encode, is_bare_refusal};
+use crate::config::ServerConfig;
 use crate::proxy::{MAX_DISCARD_TIME, MAX_DISCARDED_BYTES};
 
 /// After this many bytes a connection yields to the others of its worker. tokio's own limit counts reads and allows
@@ -31,7 +33,9 @@ pub struct CheckedStream<T> {
     read_in_turn: usize,
     /// Set after the sending side is closed: when to stop discarding, and after how many more bytes.
     closing: Option<(Pin<Box<Sleep>>, usize)>,
-    /// The unsent bytes of the response that replaces hyper's own refusal. A flush sends them.
+    /// Creates the response that replaces hyper's own refusal of too large a head.
+    refuse: Box<dyn Fn() -> Response + Send>,
+    /// The unsent bytes of that response. A flush sends them.
     refusal: Vec<u8>,
 }
 
@@ -39,26 +43,28 @@ impl<T> CheckedStream<T> {
     pub fn new(
         inner: T,
         detected: Arc<DetectedError>,
-        write_timeout: Duration,
-        max_head_bytes: usize,
+        options: &ServerConfig,
+        refuse: impl Fn() -> Response + Send + 'static,
     ) -> Self {
         Self {
             inner,
-            parser: FramingParser::new(max_head_bytes),
+            parser: FramingParser::new(HeadLimits {
+                bytes: options.max_head_bytes,
+                headers: options.max_headers,
+            }),
             detected,
-            write_timeout,
+            write_timeout: Duration::from_millis(options.write_stall_ms),
             timer: None,
             read_in_turn: 0,
             closing: None,
+            refuse: Box::new(refuse),
             refusal: Vec::new(),
         }
     }
 
     fn replace_refusal(&mut self, written: &[u8]) -> bool {
-        if self.detected.get() == Some(FramingError::HeadTooLarge)
-            && let Some(complete) = complete_refusal(written)
-        {
-            self.refusal = complete.into_bytes();
+        if self.detected.get() == Some(FramingError::HeadTooLarge) && is_bare_refusal(written) {
+            self.refusal = encode((self.refuse)());
             return true;
         }
         false

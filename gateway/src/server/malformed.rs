@@ -3,9 +3,11 @@
 
 use std::net::SocketAddr;
 
+use axum::body::to_bytes;
 use axum::response::Response;
 use common::Problem;
-use common::http::REQUEST_ID;
+use common::http::{REQUEST_ID, new_request_id};
+use futures::FutureExt;
 use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, Uri, Version, header};
 
 use super::framing::FramingError;
@@ -60,7 +62,7 @@ impl Malformed {
             }
             Self::Framing(FramingError::BareLf) => bad_request("a line of the head ends without CR"),
             Self::Framing(FramingError::HeadTooLarge) => {
-                let detail = "the request line and headers are too large";
+                let detail = "the request line and headers are too large, or the headers are too many";
                 Problem::new(StatusCode::REQUEST_HEADER_FIELDS_TOO_LARGE, "head-too-large", detail)
             }
             Self::NoHost => bad_request("the request has no Host"),
@@ -88,21 +90,22 @@ impl Malformed {
     }
 }
 
-fn new_request_id() -> String {
-    format!("req_{}", common::clock::uuid_v7().simple())
+/// Whether hyper has written its own refusal of a head, which has no body.
+pub fn is_bare_refusal(written: &[u8]) -> bool {
+    (written.starts_with(b"HTTP/1.1 431 ") || written.starts_with(b"HTTP/1.1 414 "))
+        && written.ends_with(b"\r\n\r\n")
 }
 
-/// When a head fills its buffer, hyper responds by itself and without a body. Adds the problem if `written` is that response.
-pub fn complete_refusal(written: &[u8]) -> Option<String> {
-    let head = str::from_utf8(written).ok().filter(|head| head.starts_with("HTTP/1.1 431 "))?;
-    let (before, after) = head.split_once("content-length: 0\r\n")?;
-    let (id, form) = (new_request_id(), Malformed::Framing(FramingError::HeadTooLarge));
-    tracing::info!(request_id = id, form = form.as_str(), "rejected a malformed request");
-    let body = form.problem().to_json(Some(&id)).to_string();
-    let length = body.len();
-    Some(format!(
-        "{before}content-type: application/problem+json\r\ncontent-length: {length}\r\n{REQUEST_ID}: {id}\r\n{after}{body}"
-    ))
+/// A response of [`Malformed::response`] as HTTP/1.1, for a request that hyper has not passed on.
+pub fn encode(response: Response) -> Vec<u8> {
+    let (head, body) = response.into_parts();
+    // The body of a problem is in memory.
+    let body = to_bytes(body, usize::MAX).now_or_never().and_then(Result::ok).unwrap_or_default();
+    let mut bytes = format!("HTTP/1.1 {}\r\ncontent-length: {}\r\n", head.status, body.len()).into_bytes();
+    for (name, value) in &head.headers {
+        bytes.extend([name.as_str().as_bytes(), b": ", value.as_bytes(), b"\r\n"].concat());
+    }
+    [&bytes[..], b"\r\n", &body[..]].concat()
 }
 
 pub fn check(method: &Method, uri: &Uri, version: Version, headers: &HeaderMap) -> Option<Malformed> {

@@ -40,7 +40,7 @@ use crate::fair_share::FairShare;
 use crate::metrics::Metrics;
 use crate::public_api::PublicApi;
 use crate::workers::{self, Workers};
-use framing::DetectedError;
+use framing::{DetectedError, FramingError};
 use io::CheckedStream;
 use malformed::Malformed;
 use tls::Tls;
@@ -201,7 +201,7 @@ impl Server {
         T: AsyncRead + AsyncWrite + Unpin + Send + 'static,
     {
         let detected = Arc::new(DetectedError::default());
-        let io = self.checked(stream, &detected);
+        let io = self.checked(stream, peer, &detected);
         let this = self.clone();
         let service = service_fn(move |request| this.clone().handle(request, peer, detected.clone()));
         // hyper itself applies the time limit for heads.
@@ -215,7 +215,7 @@ impl Server {
         T: AsyncRead + AsyncWrite + Unpin + Send + 'static,
     {
         let detected = Arc::new(DetectedError::default());
-        let io = self.checked(stream, &detected);
+        let io = self.checked(stream, peer, &detected);
         let unread = Arc::new(UnreadResponses::default());
         let has_request = Arc::new(AtomicBool::new(false));
         let (this, responses, first_request) = (self.clone(), unread.clone(), has_request.clone());
@@ -251,10 +251,22 @@ impl Server {
         }
     }
 
-    fn checked<T>(&self, stream: T, detected: &Arc<DetectedError>) -> TokioIo<CheckedStream<T>> {
-        let write_timeout = Duration::from_millis(self.options.write_stall_ms);
-        let max_head_bytes = self.options.max_head_bytes;
-        TokioIo::new(CheckedStream::new(stream, detected.clone(), write_timeout, max_head_bytes))
+    fn checked<T>(
+        self: &Arc<Self>,
+        stream: T,
+        peer: SocketAddr,
+        detected: &Arc<DetectedError>,
+    ) -> TokioIo<CheckedStream<T>> {
+        let this = self.clone();
+        let refuse = move || this.refuse(Malformed::Framing(FramingError::HeadTooLarge), peer, false);
+        TokioIo::new(CheckedStream::new(stream, detected.clone(), &self.options, refuse))
+    }
+
+    fn refuse(&self, malformed: Malformed, peer: SocketAddr, is_page: bool) -> Response {
+        self.metrics.malformed.with_label_values(&[malformed.as_str()]).inc();
+        let mut response = malformed.response(&self.region, peer);
+        add_security_headers(response.headers_mut(), is_page);
+        response
     }
 
     async fn handle(
@@ -268,12 +280,10 @@ impl Server {
         });
         let is_page = !request.uri().path().starts_with("/v1/");
         if let Some(malformed) = malformed {
-            self.metrics.malformed.with_label_values(&[malformed.as_str()]).inc();
-            let mut response = malformed.response(&self.region, peer);
+            let mut response = self.refuse(malformed, peer, is_page);
             if request.version() == Version::HTTP_2 {
                 response.headers_mut().remove(header::CONNECTION);
             }
-            add_security_headers(response.headers_mut(), is_page);
             return Ok(response);
         }
         if !request.method().is_safe() {

@@ -173,8 +173,13 @@ async fn malformed_requests_are_rejected_and_smuggle_no_other_request() {
         ("an encoded slash", get("/v1/cinemas/x%2Fhalls", "Host: a"), "400", "dot segments"),
         ("a head too large", get("/v1/movies", &format!("Host: a\r\nX-A: {long}")), "431", "head-too-large"),
         ("a head without an end", format!("GET /v1/movies?q={long}"), "431", "head-too-large"),
-        ("a target too long", get(&format!("/v1/movies?q={}", "x".repeat(70_000)), "Host: a"), "4", ""),
-        ("too many headers", get("/v1/movies", &format!("{many}Host: a")), "431", ""),
+        (
+            "a target too long",
+            get(&format!("/v1/movies?q={}", "x".repeat(70_000)), "Host: a"),
+            "431",
+            "head-too-large",
+        ),
+        ("too many headers", get("/v1/movies", &format!("{many}Host: a")), "431", "head-too-large"),
         (
             "a length far above the limit",
             post("Host: a\r\nExpect: 100-continue\r\nContent-Length: 9999999999", ""),
@@ -199,7 +204,9 @@ async fn malformed_requests_are_rejected_and_smuggle_no_other_request() {
         if !part.is_empty() {
             let head = received.to_ascii_lowercase();
             assert!(
-                head.contains("application/problem+json") && head.contains("x-request-id: "),
+                ["application/problem+json", "x-request-id: ", "x-region: "]
+                    .iter()
+                    .all(|part| head.contains(part)),
                 "{what}: {received:?}"
             );
         }
