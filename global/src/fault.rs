@@ -53,7 +53,7 @@ impl Fault {
             Self::Pool(error) => unreachable_database(&error),
             // Without a server error the connection broke; a retry gets another connection.
             Self::Database(error) if error.as_db_error().is_none() || migrations::is_outage(&error) => {
-                unreachable_database(&error)
+                unreachable_database(&error).interrupted()
             }
             Self::Database(error) => match migrations::unrepresentable_value(&error) {
                 Some(message) => Problem::invalid("request", message),

@@ -23,7 +23,6 @@ use crate::config::Config;
 use crate::contacts::Contacts;
 use crate::metrics::Metrics;
 use crate::origin::Origins;
-pub use crate::outage::db_failed;
 use crate::projection_queue::ProjectionQueue;
 use crate::providers::Provider;
 

@@ -17,8 +17,9 @@ use tokio_postgres::Row;
 use tokio_postgres::types::Json;
 use uuid::Uuid;
 
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::feature::Feature;
+use crate::outage::db_failed;
 
 pub const FEATURE: Feature = Feature { tasks, ..Feature::NONE };
 

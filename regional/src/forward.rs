@@ -61,21 +61,39 @@ pub struct Refused {
     errors: Vec<FieldError>,
     members: Map<String, Value>,
     retry_after_secs: Option<u32>,
+    #[serde(default)]
+    is_interrupted: bool,
 }
 
 impl From<Problem> for Refused {
-    fn from(Problem { status, code, detail, errors, members, retry_after_secs }: Problem) -> Self {
-        Self { status: status.as_u16(), code: code.into(), detail, errors, members, retry_after_secs }
+    fn from(
+        Problem { status, code, detail, errors, members, retry_after_secs, is_interrupted }: Problem,
+    ) -> Self {
+        Self {
+            status: status.as_u16(),
+            code: code.into(),
+            detail,
+            errors,
+            members,
+            retry_after_secs,
+            is_interrupted,
+        }
     }
 }
 
 impl Refused {
     pub fn into_problem(self, codes: &Catalogue) -> Problem {
-        let Self { status, code, detail, errors, members, retry_after_secs } = self;
+        let Self { status, code, detail, errors, members, retry_after_secs, is_interrupted } = self;
         match (StatusCode::from_u16(status), codes.find(&code)) {
-            (Ok(status), Some(known)) => {
-                Problem { status, code: known.code, detail, errors, members, retry_after_secs }
-            }
+            (Ok(status), Some(known)) => Problem {
+                status,
+                code: known.code,
+                detail,
+                errors,
+                members,
+                retry_after_secs,
+                is_interrupted,
+            },
             _ => Problem::internal(format!("another process refused with the unknown code {code}")),
         }
     }

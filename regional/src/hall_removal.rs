@@ -10,9 +10,10 @@ use jiff::SignedDuration;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::commands::RequestOrigin;
 use crate::feature::Feature;
+use crate::outage::db_failed;
 use crate::shows::{self, Occupancy};
 use crate::{halls, journals, records};
 

@@ -43,7 +43,7 @@ pub mod movies;
 pub mod notices;
 mod operators;
 mod origin;
-mod outage;
+pub mod outage;
 mod own_data;
 pub mod payments;
 mod price_cards;

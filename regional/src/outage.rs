@@ -3,13 +3,9 @@
 use std::any::Any;
 use std::fmt::Display;
 
-use axum::http::Method;
-use axum::response::{IntoResponse, Response};
 use common::Problem;
 use deadpool_postgres::PoolError;
 use engine::journal::JournalError;
-
-const INTERRUPTED: &str = "this region's database failed during the request";
 
 /// For a request that has not changed anything.
 pub fn unreachable(error: impl Display) -> Problem {
@@ -31,23 +27,14 @@ pub fn db_failed(error: impl Display + 'static) -> Problem {
         return Problem::internal(error);
     }
     tracing::warn!(error, "the database failed during a statement");
-    Problem::unavailable("database-unavailable", INTERRUPTED, 2)
+    Problem::unavailable("database-unavailable", "this region's database failed during the request", 2)
+        .interrupted()
 }
 
 fn cause<E: std::error::Error + 'static>(error: &dyn Any) -> Option<&E> {
     match error.downcast_ref::<anyhow::Error>() {
         Some(wrapped) => wrapped.chain().find_map(|cause| cause.downcast_ref()),
         None => error.downcast_ref(),
-    }
-}
-
-/// Every other 503 says that nothing was done, but an interrupted write may have been committed.
-pub async fn mark_interrupted_write(method: Method, response: Response) -> Response {
-    match response.extensions().get::<Problem>() {
-        Some(problem) if problem.detail == INTERRUPTED && !method.is_safe() => {
-            Problem::outcome_unknown().into_response()
-        }
-        _ => response,
     }
 }
 
@@ -74,12 +61,12 @@ mod tests {
     async fn an_interrupted_read_is_unavailable_and_a_write_has_an_unknown_outcome() {
         for table in ["shows", "cinemas", "movies"] {
             // A pool may hand out the ended connection once more.
-            let test = TestRegion::start(None).await;
+            let test = TestRegion::start(None).await.behind_edge();
             let path = format!("/v1/{table}");
             let read = interrupt(&test, table, test.get(&path)).await;
             assert_eq!((read.status.as_u16(), read.code()), (503, "database-unavailable"), "{path}");
         }
-        let test = TestRegion::start(None).await;
+        let test = TestRegion::start(None).await.behind_edge();
         test.deliver_month_keys();
         let guest = json!({"email": "ann@example.org", "name": "Ann Example"});
         let write =

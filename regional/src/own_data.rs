@@ -17,9 +17,10 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 use uuid::Uuid;
 
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::feature::Feature;
 use crate::gift_orders::{self, GiftOrderView};
+use crate::outage::db_failed;
 use crate::payments::view::PaymentView;
 use crate::reservations::{self, view::ReservationView};
 use crate::sales::list::{ListPosition, position};

@@ -220,8 +220,13 @@ impl Edge {
         drop(in_flight);
 
         if let Some(problem) = response.extensions_mut().remove::<Problem>() {
+            let problem = match problem {
+                // A client that got no token can only ask again, whatever was stored.
+                _ if route == oauth::TOKEN_ROUTE => oauth::with_error(problem),
+                Problem { is_interrupted: true, .. } if !method.is_safe() => Problem::outcome_unknown(),
+                _ => problem,
+            };
             inner.refusals.with_label_values(&[problem.code]).inc();
-            let problem = if route == oauth::TOKEN_ROUTE { oauth::with_error(problem) } else { problem };
             let rendered = problem.render(Some(id));
             // Headers that inner layers added (limits, `Allow`) are kept; the problem's own headers take
             // precedence, except over a handler's choice of the scheme of authentication.

@@ -44,13 +44,23 @@ pub struct Problem {
     /// Further members of the body, documented with each code.
     pub members: Map<String, Value>,
     pub retry_after_secs: Option<u32>,
+    /// See [`Self::interrupted`].
+    pub is_interrupted: bool,
 }
 
 impl Problem {
     /// `code` needs a [`crate::ProblemCode`] in the `problems.rs` of its feature.
     pub fn new(status: StatusCode, code: &'static str, detail: impl Into<String>) -> Self {
         let detail = detail.into();
-        Self { status, code, detail, errors: Vec::new(), members: Map::new(), retry_after_secs: None }
+        Self {
+            status,
+            code,
+            detail,
+            errors: Vec::new(),
+            members: Map::new(),
+            retry_after_secs: None,
+            is_interrupted: false,
+        }
     }
 
     pub fn bad_request(code: &'static str, detail: impl Into<String>) -> Self {
@@ -114,6 +124,12 @@ impl Problem {
     pub fn outcome_unknown() -> Self {
         let detail = "the outcome is unknown; repeat the request with the same idempotency key";
         Self::unavailable("outcome-unknown", detail, 1)
+    }
+
+    /// Marks a 503 whose cause struck in the middle of the work. A write may then have been committed, so
+    /// `common::http::Edge` answers it with [`Self::outcome_unknown`].
+    pub fn interrupted(self) -> Self {
+        Self { is_interrupted: true, ..self }
     }
 
     /// 500. The cause is logged here, once, and not sent to the caller.

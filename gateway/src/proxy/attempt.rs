@@ -234,7 +234,8 @@ impl<'a> ProxyAttempt<'a> {
     ) -> Result<Option<Response>, Problem> {
         let (head, body) = read_whole(upstream, response, self.deadline).await?;
         let repeat = match problem_code(&body).as_deref() {
-            Some("outcome-unknown") if self.request.has_key() => {
+            // `global` stores no idempotency keys, so a repetition could act twice.
+            Some("outcome-unknown") if self.request.has_key() && upstream.region.is_some() => {
                 self.may_have_acted = true;
                 self.back_off(upstream).await || self.may_change_owner() && self.hold(0).await?
             }

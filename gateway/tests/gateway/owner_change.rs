@@ -205,6 +205,21 @@ async fn once_a_call_may_have_been_processed_no_error_states_that_nothing_was_do
     }
 }
 
+#[tokio::test]
+async fn an_unknown_outcome_at_global_is_not_repeated_despite_a_key() {
+    let global =
+        FakeService::start(|_, _| support::json(503, &json!({"code": "outcome-unknown", "status": 503})))
+            .await;
+    let eu = FakeService::ok("eu").await;
+    let mut config = config(&[("eu", eu.url())]).await;
+    config.global_url = global.url();
+    let gateway = TestGateway::start(config).await;
+    let response =
+        gateway.post("/v1/auth/signup").header("idempotency-key", "k-1").body("{}").send().await.unwrap();
+    assert_eq!(problem(response).await["code"], "outcome-unknown");
+    assert_eq!(global.received().iter().filter(|request| request.method == "POST").count(), 1);
+}
+
 fn event(seq: u64) -> String {
     format!("id: 1.{seq}\nevent: change\ndata: {{\"n\":{seq}}}\n\n")
 }

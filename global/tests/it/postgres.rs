@@ -1,4 +1,4 @@
-//! The service on a Postgres with another locale, with few connections, and during a failover.
+//! The service on a Postgres with another locale, with few connections, during a failover, and with broken connections.
 
 use migrations::Schema;
 use migrations::testing::{Relay, TestPostgres};
@@ -121,4 +121,19 @@ async fn readiness_tells_the_truth_during_a_failover() {
     eventually("it is ready again", async || readiness().await.0).await;
     s.sign_up("ann").await;
     s.token("ann").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_interrupted_write_has_an_unknown_outcome() {
+    let postgres = TestPostgres::shared();
+    let url = postgres.create_migrated("interrupted", Schema::Global).await;
+    let s = Service::start(config(&url)).await;
+    let db = migrations::pool(&url, 1).unwrap().get().await.unwrap();
+    let end_the_connection = "
+        CREATE FUNCTION end_connection() RETURNS trigger LANGUAGE plpgsql
+            AS 'BEGIN PERFORM pg_terminate_backend(pg_backend_pid()), pg_sleep(30); RETURN NULL; END';
+        CREATE CONSTRAINT TRIGGER at_commit AFTER INSERT ON users INITIALLY DEFERRED
+            FOR EACH ROW EXECUTE FUNCTION end_connection()";
+    db.batch_execute(end_the_connection).await.unwrap();
+    sign_up(&s, "ann", "ann@marquee.example").await.problem(503, "outcome-unknown");
 }

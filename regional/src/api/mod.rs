@@ -6,7 +6,7 @@ mod locator;
 use std::sync::Arc;
 
 use axum::Router;
-use axum::middleware::{from_fn_with_state, map_response};
+use axum::middleware::from_fn_with_state;
 use common::authz::{Authority, Permission, Permissions};
 use common::http::guarded;
 use utoipa::openapi::OpenApi;
@@ -38,7 +38,6 @@ pub fn router(app: &App) -> anyhow::Result<(Router, OpenApi)> {
         .open_to_one_order(&[("GET", "/v1/reservations")]);
     let routes = routes().route_layer(from_fn_with_state(app.clone(), crate::guests::act_for_guest));
     let (router, document) = build(routes, app.authority().clone(), permissions)?;
-    let router = router.route_layer(map_response(crate::outage::mark_interrupted_write));
     Ok((router.with_state(app.clone()), document))
 }
 

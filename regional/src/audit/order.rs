@@ -7,7 +7,8 @@ use raft::client::RegistryError;
 use serde_json::{Value, json};
 
 use super::{Line, outbox};
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 
 /// Longer than any command to the registry takes. After this time a line is sent with an unknown outcome.
 const KNOWN_WITHIN_SECS: f64 = 60.0;

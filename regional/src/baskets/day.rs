@@ -11,9 +11,10 @@ use show::baskets::{Basket, day_facts};
 use show::{CommandRecord, Created, Event, Terms};
 
 use super::calls::current;
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::cinemas::{self, model::Cinema};
 use crate::forward::{self, Call};
+use crate::outage::db_failed;
 use crate::shows::view::{business_date, business_day_begins};
 use crate::{journals, price_cards};
 

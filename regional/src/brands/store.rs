@@ -7,7 +7,8 @@ use deadpool_postgres::Transaction;
 use tokio_postgres::types::Json;
 use tokio_postgres::{Error, Row};
 
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 
 /// A brand with its legal texts. They are plain text: an empty line ends a paragraph, and a line that begins with `# ` is
 /// a heading.

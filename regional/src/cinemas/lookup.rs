@@ -7,7 +7,8 @@ use uuid::Uuid;
 
 use super::model::Cinema;
 use super::store;
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 use crate::records;
 
 /// The cinema, or the response for one that this region does not have.

@@ -14,8 +14,9 @@ use common::proto::feed::companies_client::CompaniesClient;
 use common::{CompanyId, Problem, ProblemCode};
 
 pub use self::store::{Company, get};
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::feature::Feature;
+use crate::outage::db_failed;
 
 pub const FEATURE: Feature = Feature { problems: CODES, tasks, ..Feature::NONE };
 

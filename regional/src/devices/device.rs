@@ -12,7 +12,8 @@ use tokio_postgres::Row;
 use tokio_postgres::types::{Json, ToSql};
 use utoipa::ToSchema;
 
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 use crate::records::{Owner, Record, Tables};
 
 const CODE_LIFETIME: Duration = Duration::from_secs(60 * 60);

@@ -6,7 +6,8 @@ use show::Party;
 use tokio_postgres::Row;
 use utoipa::ToSchema;
 
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 
 #[derive(Debug, Serialize, ToSchema)]
 pub struct ScannedBooking {

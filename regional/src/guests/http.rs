@@ -15,7 +15,8 @@ use sha2::{Digest, Sha256};
 
 use super::copies;
 use super::outbox::{self, SealedGuest};
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 use crate::tickets::TicketKeys;
 
 /// What is kept of the headers that name the device and the languages.

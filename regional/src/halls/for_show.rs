@@ -4,8 +4,9 @@ use common::{CinemaId, Currency, HallId, Problem};
 
 use super::layout::Layout;
 use super::store;
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::cinemas::{HallSettings, Profile};
+use crate::outage::db_failed;
 use crate::records;
 
 /// What a new show copies from its hall and cinema.

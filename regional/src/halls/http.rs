@@ -14,11 +14,12 @@ use super::model::{Hall, NewHall, NewLayout};
 use super::patch::HallPatch;
 use super::record::{HallRecord, LayoutRecord};
 use super::store;
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::audit::Line;
 use crate::cinemas::created_at;
 use crate::commands::RequestOrigin;
 use crate::journals;
+use crate::outage::db_failed;
 use crate::records::{self, Change};
 
 /// Add a hall to a cinema

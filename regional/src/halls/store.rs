@@ -7,8 +7,9 @@ use tokio_postgres::types::Json;
 use super::HallForShow;
 use super::layout::Layout;
 use super::model::Hall;
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::cinemas::{HallSettings, profile_of};
+use crate::outage::db_failed;
 
 /// `None` if this region does not have the hall.
 pub async fn cinema_of(app: &App, id: HallId) -> Result<Option<CinemaId>, Problem> {

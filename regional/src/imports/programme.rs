@@ -13,9 +13,10 @@ use super::cells::{cell, quoted};
 use super::http::Import;
 use super::schedule::{DATE, FILM, HALL, Planned, Schedule, TIME, key_of};
 use super::status::{self, LeftOut};
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::commands::CallerContext;
 use crate::movies;
+use crate::outage::db_failed;
 use crate::programme::{self, Conflict, List, MAX_ENTRIES, Publication, ShowChange};
 use crate::shows::NewShow;
 

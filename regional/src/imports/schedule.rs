@@ -11,8 +11,9 @@ use serde_json::Value;
 use tables::{Field, Question, Refusal, Report, Row};
 
 use super::cells::{cell, quoted};
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::cinemas::model::Cinema;
+use crate::outage::db_failed;
 use crate::records;
 
 pub(super) const DATE: Field = Field::date(

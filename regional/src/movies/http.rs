@@ -11,7 +11,8 @@ use jiff::tz::TimeZone;
 
 use super::search::{self, Search};
 use super::{find, posters};
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 use crate::stand_in::ServedRegion;
 
 /// The maximum number of coming shows in a film's details.

@@ -8,7 +8,8 @@ use common::proto::feed::feed_client::FeedClient;
 use common::{MovieId, Problem};
 
 use super::store::{self, StoredFilm};
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 
 /// Timeout of film look-ups at `global`.
 const LOOK_UP_DEADLINE: Duration = Duration::from_secs(1);

@@ -19,9 +19,10 @@ use serde_json::json;
 use sha2::{Digest, Sha256};
 
 use super::poster_records::PosterRecord;
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::audit::Line;
 use crate::commands::RequestOrigin;
+use crate::outage::db_failed;
 use crate::records::{self, Change, Owner};
 
 /// In base64 this fits into a request body, and into one entry of a journal.

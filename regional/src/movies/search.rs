@@ -14,7 +14,8 @@ use tokio_postgres::types::ToSql;
 use uuid::Uuid;
 
 use super::store::{self, COLUMNS};
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 
 /// The query string of `GET /v1/movies`.
 #[derive(Clone, Debug, Default, serde::Deserialize, utoipa::IntoParams)]

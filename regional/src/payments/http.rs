@@ -22,11 +22,12 @@ use super::saga::{self, Progress, SettlementError};
 use super::under_way::UnderWay;
 use super::view::{PaymentAction, PaymentView, RefundView};
 use super::{action, owed, payer, small_rest};
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::commands::{
     CallerContext, CommandOutcome, DryRun, ErrorResponse, RequestOrigin, mark_replayed, send_command,
     with_show_headers,
 };
+use crate::outage::db_failed;
 use crate::providers::{HOSTED_PAGE, Payer, ProviderName};
 use crate::rights::Reach;
 use crate::sales::access::{self, load_authorized};

@@ -23,12 +23,13 @@ use tokio_postgres::Row;
 use utoipa::ToSchema;
 
 use super::means;
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::audit::{self, Line};
 use crate::commands::{
     CallerContext, CommandOutcome, ErrorResponse, RequestOrigin, mark_replayed, send_command,
     with_show_headers,
 };
+use crate::outage::db_failed;
 use crate::rights::Reach;
 use crate::sales::list::{self, ListPosition, named};
 

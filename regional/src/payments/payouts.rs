@@ -7,7 +7,8 @@ use common::Problem;
 use tokio::sync::Mutex;
 use tokio_postgres::types::Json;
 
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 use crate::providers::Priority;
 use crate::providers::payouts::{BalanceTransaction, Payout};
 

@@ -12,10 +12,11 @@ use serde_json::{Value, json};
 use super::model::{NewPriceCard, PriceCard};
 use super::store::get;
 use super::unstated::keep_unstated;
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::audit::Line;
 use crate::cinemas;
 use crate::commands::RequestOrigin;
+use crate::outage::db_failed;
 use crate::records::{self, Change};
 
 /// Read a cinema's price card

@@ -11,7 +11,8 @@ use jiff::{SignedDuration, Timestamp};
 use uuid::Uuid;
 
 use super::model::Entry;
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 use crate::shows::Occupancy;
 
 const MICROSECOND: SignedDuration = SignedDuration::from_micros(1);

@@ -10,8 +10,9 @@ use std::ops::Range;
 use common::{CinemaId, Problem, RegionName, ShowId};
 use uuid::Uuid;
 
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::commands::digest;
+use crate::outage::db_failed;
 
 type Mark = [u8; 8];
 const MARK: Range<usize> = 6..14;

@@ -24,9 +24,10 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 use uuid::Uuid;
 
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::feature::Feature;
 use crate::forward::{self, Call};
+use crate::outage::db_failed;
 
 pub const FEATURE: Feature = Feature {
     routes: || OpenApiRouter::new().routes(routes!(http::upgrade)),

@@ -15,8 +15,9 @@ use show::records::{MAX_RECORDS, Record as Stored};
 use super::change::Turns;
 use super::tables::{self, Rejection};
 use super::{Owner, are_replicated, direct, elsewhere};
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::journals::{self, Outcome};
+use crate::outage::db_failed;
 use crate::record_kinds::Kinds;
 
 /// A process that has not learned the new version yet can still create a cinema, so the search never ends.

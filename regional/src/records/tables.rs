@@ -8,7 +8,8 @@ use show::records::Record as Stored;
 use tokio_postgres::error::SqlState;
 
 use super::{Owner, Tables};
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 use crate::record_kinds::Kinds;
 
 const COMPLETE: &str = "complete";

@@ -6,7 +6,8 @@ use engine::headers::{AS_OF, MAY_BE_STALE};
 use http::HeaderValue;
 use jiff::Timestamp;
 
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 
 /// `greatest` ignores nulls.
 const LAST_CHANGE: &str = "

@@ -13,7 +13,8 @@ use tokio::time::{Instant, timeout_at};
 use uuid::Uuid;
 
 use super::scope::ReportedCinema;
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 use crate::rebuild::{self, ARCHIVED, MOVEMENTS};
 
 const PATIENCE: Duration = Duration::from_secs(3);

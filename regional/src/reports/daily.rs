@@ -9,7 +9,8 @@ use tokio_postgres::types::ToSql;
 use super::period::{self, Period};
 use super::scope::{self, ReportedCinema};
 use super::{catch_up, query};
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 
 /// A row of a statement.
 pub struct DayRow<'a> {

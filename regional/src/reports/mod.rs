@@ -30,8 +30,9 @@ use tokio_postgres::types::ToSql;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::feature::Feature;
+use crate::outage::db_failed;
 use crate::records;
 
 pub const FEATURE: Feature = Feature {

@@ -22,7 +22,8 @@ use super::output::{ReportRow, respond_in_parts};
 use super::period::Period;
 use super::scope::ReportedCinema;
 use super::{daily, named, query};
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 use crate::shows::view::{business_date, local_text};
 
 /// The number of rows that are read at once.

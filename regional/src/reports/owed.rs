@@ -12,7 +12,8 @@ use utoipa::ToSchema;
 use super::age::Age;
 use super::output::{Format, ReportRow, respond};
 use super::scope;
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 use crate::rebuild;
 use crate::shows::view::local_text;
 

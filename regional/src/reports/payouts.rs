@@ -15,7 +15,8 @@ use uuid::Uuid;
 
 use super::output::{Format, ReportRow, respond};
 use super::{catch_up, period};
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 use crate::payments::payouts;
 use crate::providers::payouts::{BalanceTransaction, Payout, TransactionKind};
 

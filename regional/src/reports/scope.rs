@@ -3,7 +3,8 @@
 use common::authz::Authorized;
 use common::{CinemaId, Problem};
 
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 use crate::rights::Reach;
 
 pub struct ReportedCinema {

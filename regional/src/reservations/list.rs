@@ -9,7 +9,8 @@ use tokio_postgres::Row;
 
 use super::customers;
 use super::view::{ReservationView, Stored};
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 use crate::rights::Reach;
 use crate::sales::access::is_in_scope;
 use crate::sales::filter::SalesFilter;

@@ -44,7 +44,7 @@ impl Restores {
                       UNION ALL SELECT restored_at FROM restores";
         let db = app.db().await?;
         let rows = async { db.query(&db.prepare_cached(select).await?, &[&cinema.0]).await };
-        Ok(Self(rows.await.map_err(crate::app::db_failed)?.iter().map(|row| row.get(0)).collect()))
+        Ok(Self(rows.await.map_err(crate::outage::db_failed)?.iter().map(|row| row.get(0)).collect()))
     }
 
     /// The series of what `journal` has numbered at this time: `name`, with the last restore that could have lost some of it.

@@ -7,8 +7,9 @@ use show::{
     select_prices,
 };
 
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::halls::{self, HallForShow};
+use crate::outage::db_failed;
 use crate::price_cards;
 use crate::shows::view::screening;
 use crate::shows::{self, Occupancy, ShowPatch};

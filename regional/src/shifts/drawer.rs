@@ -8,7 +8,8 @@ use tokio_postgres::types::Json;
 use utoipa::ToSchema;
 
 use super::totals::Totals;
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 use crate::records::{Owner, Record, Tables};
 
 /// `put_in`: change from the safe, for instance. `taken_out`: to the safe, or for an expense.

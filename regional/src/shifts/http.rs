@@ -17,10 +17,11 @@ use super::model::Shift;
 use super::records::{CashMode, Closing, ShiftRecord};
 use super::totals::{self, Moved};
 use super::{lookup, till};
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::audit::Line;
 use crate::commands::RequestOrigin;
 use crate::journals;
+use crate::outage::db_failed;
 use crate::records::{self, Change};
 use crate::reports::catch_up;
 

@@ -8,7 +8,8 @@ use common::{CinemaId, Problem, ShiftId, clock};
 use uuid::Uuid;
 
 use super::records::ShiftRecord;
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 use crate::records;
 
 /// The bytes of a shift's id from this one on are the cinema's. The time and 26 random bits stand before them.

@@ -8,7 +8,8 @@ use tokio_postgres::Row;
 use tokio_postgres::types::ToSql;
 use utoipa::ToSchema;
 
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 use crate::records::{Owner, Record, Tables};
 
 /// `on`: shifts are optional. `shifts`: cash needs an open shift. `off`: the cinema takes no cash.

@@ -12,9 +12,10 @@ use utoipa::ToSchema;
 
 use super::model::Shift;
 use super::records::{CashMode, TillRecord};
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::audit::Line;
 use crate::commands::RequestOrigin;
+use crate::outage::db_failed;
 use crate::records::{self, Change};
 
 #[derive(Serialize, ToSchema)]
@@ -45,8 +46,7 @@ SELECT c.currency AS cinema_currency, coalesce(t.cash, 'on') AS cash, s.*,
 /// The till as the local tables have it.
 async fn find(app: &App, cinema: CinemaId, cashier: Option<UserId>) -> Result<Option<Till>, Problem> {
     let cashier = cashier.map(|cashier| cashier.0);
-    let row =
-        app.db().await?.query_opt(TILL, &[&cinema.0, &cashier]).await.map_err(crate::outage::unreachable)?;
+    let row = app.db().await?.query_opt(TILL, &[&cinema.0, &cashier]).await.map_err(db_failed)?;
     let Some(row) = row else { return Ok(None) };
     Ok(Some(Till {
         cash: serde_json::from_value(row.get::<_, &str>("cash").into()).map_err(db_failed)?,

@@ -7,7 +7,8 @@ use tokio_postgres::Row;
 use tokio_postgres::types::ToSql;
 
 use super::model::Shift;
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 
 /// What a cashier ($2) moved in one currency ($3) from $4 until $5. A cancellation can refund by both methods, and counts once.
 const MOVED: &str = "

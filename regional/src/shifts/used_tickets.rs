@@ -13,7 +13,8 @@ use serde::Serialize;
 use tokio_postgres::Row;
 use utoipa::ToSchema;
 
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 use crate::reports::age::Age;
 use crate::reports::daily;
 use crate::reports::output::{ReportRow, respond};

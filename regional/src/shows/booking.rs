@@ -13,7 +13,8 @@ use tokio_postgres::error::SqlState;
 use tokio_postgres::types::ToSql;
 
 use super::booking_recovery::require_complete;
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 
 /// The time for which a show needs its hall: advertising, film, interval and cleaning.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -15,9 +15,10 @@ use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
 use super::booking;
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::forward::{self, Call};
 use crate::journals;
+use crate::outage::db_failed;
 
 const PERIOD: Duration = Duration::from_secs(1);
 /// The number of shows whose leaders one pass asks, and how many at once.

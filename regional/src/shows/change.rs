@@ -13,7 +13,8 @@ use super::booking::Occupancy;
 use super::create::{FURTHEST, check_on_sale_at, check_seat_limit, check_ticket_tax, own_prices};
 use super::film;
 use super::view::screening;
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 use crate::price_cards::{self, NewPrice};
 
 #[derive(Clone, Debug, Default, Deserialize, Serialize, ToSchema)]

@@ -26,8 +26,9 @@ use utoipa::ToSchema;
 use uuid::Uuid;
 
 use super::updater::Updater;
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::movies::store::{self as movies, StoredFilm};
+use crate::outage::db_failed;
 use crate::price_cards::read_from_home;
 use crate::{cinemas, records};
 

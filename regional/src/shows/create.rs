@@ -15,10 +15,11 @@ use utoipa::ToSchema;
 use super::booking::{self, Occupancy};
 use super::view::screening;
 use super::{booking_recovery, film};
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::cinemas::ShowDefaults;
 use crate::commands::RequestOrigin;
 use crate::halls::{self, HallForShow};
+use crate::outage::db_failed;
 use crate::price_cards::{self, NewPrice, PriceCard, check_prices};
 
 pub(super) const FURTHEST: SignedDuration = SignedDuration::from_hours(24 * 730);

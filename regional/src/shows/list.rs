@@ -21,7 +21,8 @@ use tokio_postgres::Row;
 use tokio_postgres::types::ToSql;
 use uuid::Uuid;
 
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 
 /// The most that the cache takes: enough for about 10,000 shows.
 const MAX_BYTES: usize = 16 << 20;

@@ -13,13 +13,14 @@ mod notices;
 #[cfg(test)]
 pub mod provider;
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use axum::body::{Body, to_bytes};
 use axum::http::{HeaderMap, Request, StatusCode};
 use common::authz::jwt::{Jwk, JwkSet, SigningKey};
 use common::authz::{Authority, Claims, Policy, RoleGrant, Rule};
 use common::config::Secret;
+use common::http::{Edge, with_edge};
 use common::personal::MonthKeys;
 use common::tls::Tls;
 use common::{SessionId, UserId};
@@ -41,6 +42,12 @@ use crate::metrics::Metrics;
 use crate::projection::{Projector, ReadModels};
 use crate::projection_queue::ProjectionQueue;
 use crate::providers::Provider;
+
+/// Shared by the tests of a process, because it registers metrics.
+pub fn edge() -> Edge {
+    static EDGE: OnceLock<Edge> = OnceLock::new();
+    EDGE.get_or_init(|| Edge::new("regional", Some(&"eu".parse().unwrap())).unwrap()).clone()
+}
 
 /// The region `eu` of `eu` and `us`.
 pub struct TestRegion {
@@ -183,6 +190,12 @@ impl TestRegion {
         crate::journals::without_registry(&app);
         let (router, document) = crate::api::router(&app).unwrap();
         Self { router, document, app, months, key, _database: database }
+    }
+
+    /// Adds what the service does around its routes.
+    pub fn behind_edge(mut self) -> Self {
+        self.router = with_edge(self.router, edge());
+        self
     }
 
     /// An access token of a manager of the region `home`.

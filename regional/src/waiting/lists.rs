@@ -12,7 +12,8 @@ use uuid::Uuid;
 
 use super::http::accounts;
 use super::view::WaitingCount;
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 use crate::reservations::view::ShowBrief;
 
 /// The entries `w` of the shows `s` that are still to come at `$1`.

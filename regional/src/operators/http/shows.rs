@@ -16,9 +16,10 @@ use serde_json::json;
 use utoipa::ToSchema;
 
 use super::{RegionState, operator_name, refused};
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::audit::{Line, RegistryCommandRecord};
 use crate::commands::RequestOrigin;
+use crate::outage::db_failed;
 
 /// The maximum number of leader changes in a response. The newest are listed first.
 const HISTORY: i64 = 50;

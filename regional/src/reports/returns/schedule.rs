@@ -7,7 +7,8 @@ use serde::{Deserialize, Serialize};
 use tokio_postgres::types::Json;
 use utoipa::ToSchema;
 
-use crate::app::{App, db_failed};
+use crate::app::App;
+use crate::outage::db_failed;
 use crate::records::{Owner, Record, Tables};
 use crate::shows::view::business_day_begins;
 

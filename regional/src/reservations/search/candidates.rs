@@ -13,8 +13,9 @@ use tokio_postgres::types::ToSql;
 use uuid::Uuid;
 
 use super::index::WITHOUT_DIGESTS;
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::contacts::{Details, HasContact, Sealed};
+use crate::outage::db_failed;
 use crate::reservations::list;
 use crate::reservations::view::CustomerView;
 use crate::rights::Reach;

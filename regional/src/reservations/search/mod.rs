@@ -21,8 +21,9 @@ use utoipa::ToSchema;
 use self::candidates::{Candidate, MAX_ITEMS, Wanted};
 use super::view::{CustomerView, ReservationView};
 use super::{customers, list};
-use crate::app::{App, db_failed};
+use crate::app::App;
 use crate::contacts::HasContact;
+use crate::outage::db_failed;
 use crate::rights::Reach;
 use crate::sales::filter::typed_reference;
 

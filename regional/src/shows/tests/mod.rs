@@ -24,7 +24,7 @@ use tokio_util::sync::CancellationToken;
 use super::{Occupancy, PERMISSIONS, booking, rendered_maps};
 use crate::app::App;
 use crate::testing::box_office::BoxOffice;
-use crate::testing::process;
+use crate::testing::{edge, process};
 
 async fn serving(app: &App, edge: &Edge, routes: Router) -> SocketAddr {
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
@@ -69,7 +69,7 @@ async fn the_fast_path_and_the_router_return_the_same_seat_map() {
     let (_server, url) = database(false).await;
     let app = process(&url, 1);
     let id = show(&app.engine).await;
-    let edge = Edge::new("regional", Some(app.region())).unwrap();
+    let edge = edge();
     let whole = serving(&app, &edge, crate::api::router(&app).unwrap().0).await;
     // This server has no routes, so it can only serve rendered maps.
     let bare = serving(&app, &edge, Router::new()).await;
