@@ -14,7 +14,7 @@ use crate::designs::{
 use super::core::hot_shows;
 use super::database::{Database, server};
 use super::http::booking::HttpDesign;
-use super::http::stage::Stage;
+use super::http::stage::{Stage, customers_to_fill};
 use super::turns::{Turn, Work, median, take_turns};
 use super::{Report, Schedule, Target};
 
@@ -37,9 +37,9 @@ async fn in_process(url: String, clients: usize, shows: u32, pace: Schedule) -> 
     run(&design, &desk, load, pace.time).await
 }
 
-/// One customer at a time, in process and through a gateway, compared with a single commit on the same server.
+/// One request at a time, in process and through a gateway, compared with a single commit on the same server.
 pub async fn latency(data: &Path, pace: Schedule, progress: &Progress) -> anyhow::Result<Report> {
-    let stage = Stage::open(data, 1, progress).await?;
+    let stage = Stage::open(data, customers_to_fill(HOT_SEATS), progress).await?;
     let few = shows(ALONE_MOST, pace) as usize * pace.rounds;
     let made = Arc::new(stage.shows(HOT_SEATS, few, progress).await?);
     let shop: Arc<dyn Design> = Arc::new(HttpDesign::new(stage.gateway, made, stage.tokens.clone()));

@@ -15,7 +15,7 @@ use crate::designs::{
 
 use super::connection::{ConnectionPool, post};
 use super::naive::NaivePlatform;
-use super::stage::{Stage, seat_name};
+use super::stage::{Stage, customers_to_fill, seat_name};
 use crate::core::{hot_shows, spread_over};
 use crate::turns::{Turn, Work, take_turns};
 use crate::{Report, Schedule};
@@ -60,7 +60,7 @@ impl HttpPlan {
 pub async fn booking(data: &Path, plan: &HttpPlan, progress: &Progress) -> anyhow::Result<Report> {
     let hot = plan.spread == Spread::Hot;
     let seats = if hot { HOT_SEATS } else { SPREAD_SEATS };
-    let stage = Stage::open(data, plan.customers, progress).await?;
+    let stage = Stage::open(data, plan.customers.max(customers_to_fill(seats)), progress).await?;
     let shows = stage.shows(seats, plan.shows(), progress).await?;
     let names: Vec<String> = (0..seats).map(seat_name).collect();
     // The baseline server reads the shows' data from the read models, which must be up to date.

@@ -17,6 +17,8 @@ use crate::purchase::sign_up;
 
 /// The number of accounts among which a benchmark spreads its bookings.
 pub const CUSTOMERS: usize = 64;
+/// The highest limit that a show can have. A few customers hold whole halls without paying.
+const MAX_SEATS_PER_CUSTOMER: u32 = 1_000;
 const SEATS_A_ROW: u32 = 50;
 const PARALLEL: usize = 16;
 /// The time between the starts of two shows in a hall.
@@ -95,8 +97,7 @@ impl Stage {
             let starts_at = first + EVERY * i32::try_from(n).unwrap_or(i32::MAX);
             json!({
                 "hall_id": hall, "movie_id": self.movie, "starts_at": starts_at,
-                // A few customers hold whole halls without paying.
-                "max_seats_per_customer": 1000,
+                "max_seats_per_customer": MAX_SEATS_PER_CUSTOMER,
                 "prices": [{"seat_type": "standard", "category": "adult", "amount": 1000}],
             })
         });
@@ -104,6 +105,11 @@ impl Stage {
         let made: Vec<Value> = made.buffered(PARALLEL).try_collect().await.context("cannot create shows")?;
         made.iter().map(id_of).collect()
     }
+}
+
+/// How many customers can reserve a whole hall in turns. One more than fit exactly, because refused turns make the shares uneven.
+pub fn customers_to_fill(seats: u32) -> usize {
+    seats.div_ceil(MAX_SEATS_PER_CUSTOMER) as usize + 1
 }
 
 /// The name of a seat in these halls, by its number.
