@@ -17,6 +17,7 @@ use super::failure::SendError;
 use super::frame::{Frame, Frames};
 use super::letter::Letter;
 use super::outbox::{Claimed, Kind};
+use super::sender::age;
 use super::studio;
 use super::tickets::{self, Enclosure};
 use super::transport::{head, message_id, text_part};
@@ -65,7 +66,10 @@ pub async fn message(
         kind: claimed.kind,
         attempts: claimed.attempts,
     };
-    Ok(if mail.enclosure.order.is_some() { studio::run(move || mail.build()).await } else { mail.build() })
+    if mail.enclosure.order.is_none() {
+        return Ok(mail.build());
+    }
+    Ok(studio::run(age(claimed).try_into().unwrap_or_default(), move || mail.build()).await)
 }
 
 impl Mail {

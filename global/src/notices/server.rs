@@ -17,7 +17,7 @@ use crate::app::App;
 use crate::caller_region;
 use crate::fault::Result;
 use crate::mail::outbox::{self, Channel, NoticeRow};
-use crate::mail::tickets;
+use crate::mail::{studio, tickets};
 use crate::metrics::METRICS;
 
 const MAX_NOTICES: usize = 1_000;
@@ -163,6 +163,7 @@ impl Server {
         }
         tickets::keep_posters(&db, notices).await?;
         if outbox::enqueue_notices(&db, &rows).await? > 0 {
+            studio::announce(recent.iter().filter(|valid| valid.order.is_some()).count());
             self.app.order_mail_sender.wake();
             self.app.sms_sender.wake();
             if rows.iter().any(|row| row.channel == Channel::Mail) {
