@@ -1,5 +1,5 @@
 //! `bench show watch`: the time from a booking's response until each watcher of the seat map has received the change,
-//! through one regional process, while bookings arrive at a fixed rate.
+//! through one regional process, while bookings arrive at a fixed rate. Also the memory of a watcher, there and in a gateway.
 
 use std::collections::HashMap;
 use std::net::SocketAddr;
@@ -29,6 +29,8 @@ const PARALLEL: usize = 64;
 const PATIENCE: Duration = Duration::from_secs(5);
 /// Open files other than the connections.
 const OTHER_FILES: u64 = 300;
+/// Below a gateway's default limit of event streams for one address.
+const MAX_WATCHERS_AT_GATEWAY: usize = 10_000;
 /// The number of vectors that watchers write to. Several of them reduce lock contention.
 const SHELVES: usize = 64;
 
@@ -74,7 +76,6 @@ fn enough_files(pid: u32, watchers: usize) -> anyhow::Result<()> {
 pub async fn watch(data: &Path, plan: &WatchPlan, progress: &Progress) -> anyhow::Result<Report> {
     raise_file_limit();
     let stage = Stage::open(data, 4, progress).await?;
-    enough_files(stage.regional_pid, plan.watchers)?;
     let show = stage.shows(SEATS, 1, progress).await?.remove(0);
     let received = Arc::new(ReceivedChanges {
         started: Instant::now(),
@@ -83,16 +84,20 @@ pub async fn watch(data: &Path, plan: &WatchPlan, progress: &Progress) -> anyhow
         arrived: AtomicUsize::new(0),
         listening: AtomicUsize::new(0),
     });
-    let before = resident_kib(stage.regional_pid);
-    let connecting = Instant::now();
-    let watchers = connect(stage.regional, &show, plan.watchers, &received, progress).await?;
-    let connecting = connecting.elapsed();
-    tokio::time::sleep(Duration::from_secs(1)).await;
-    let after = resident_kib(stage.regional_pid);
+    let watch_at = async |address, pid, count: usize| {
+        enough_files(pid, count)?;
+        let (before, started) = (resident_kib(pid), Instant::now());
+        let watchers = connect(address, &show, count, &received, progress).await?;
+        let connecting = started.elapsed();
+        tokio::time::sleep(Duration::from_secs(1)).await;
+        anyhow::Ok((watchers, connecting, (resident_kib(pid) - before) as f64 / count as f64))
+    };
+    let (mut watchers, connecting, regional_kib) =
+        watch_at(stage.regional, stage.regional_pid, plan.watchers).await?;
 
     let buyer = Buyer {
         wires: ConnectionPool::to(stage.regional),
-        show,
+        show: show.clone(),
         tokens: stage.tokens.clone(),
         next: AtomicU32::new(0),
     };
@@ -106,7 +111,9 @@ pub async fn watch(data: &Path, plan: &WatchPlan, progress: &Progress) -> anyhow
         rounds.push(seen);
     }
     let dropped = plan.watchers - received.listening.load(Ordering::Relaxed);
-    drop(watchers);
+    watchers.shutdown().await;
+    let at_gateway = plan.watchers.min(MAX_WATCHERS_AT_GATEWAY);
+    let (_, _, gateway_kib) = watch_at(stage.gateway, stage.gateway_pid, at_gateway).await?;
 
     let title = format!(
         "{} watchers of one show of 5,000 seats, {} bookings a second; from the response to each watcher",
@@ -116,11 +123,12 @@ pub async fn watch(data: &Path, plan: &WatchPlan, progress: &Progress) -> anyhow
     report.lines = vec![line_of("marquee", Work::Clients(plan.watchers), &rounds)?];
     let line = &report.lines[0];
     let (p99, failed) = (line.p99_ms, line.failed);
-    let each = (after - before) as f64 / plan.watchers as f64;
     report.targets.push(Target::at_most("p99 until a watcher has the change, ms", 250.0, p99));
     report.targets.push(Target::at_most("watchers dropped", 0.0, dropped as f64));
     report.targets.push(Target::at_most("changes that did not arrive", 0.0, failed as f64));
-    report.notes.push(format!("memory of the server: {each:.1} KiB a watcher"));
+    report.notes.push(format!(
+        "memory of a watcher: {regional_kib:.1} KiB in `regional`, or {gateway_kib:.1} KiB in a gateway"
+    ));
     report.notes.push(format!("all were connected after {:.1} s", connecting.as_secs_f64()));
     Ok(report)
 }
