@@ -216,7 +216,8 @@ async fn an_unknown_outcome_at_global_is_not_repeated_despite_a_key() {
     let gateway = TestGateway::start(config).await;
     let response =
         gateway.post("/v1/auth/signup").header("idempotency-key", "k-1").body("{}").send().await.unwrap();
-    assert_eq!(problem(response).await["code"], "outcome-unknown");
+    assert_eq!(response.status(), 503);
+    assert_eq!(response.json::<serde_json::Value>().await.unwrap()["code"], "outcome-unknown");
     assert_eq!(global.received().iter().filter(|request| request.method == "POST").count(), 1);
 }
 

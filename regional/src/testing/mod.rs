@@ -46,7 +46,7 @@ use crate::providers::Provider;
 /// Shared by the tests of a process, because it registers metrics.
 pub fn edge() -> Edge {
     static EDGE: OnceLock<Edge> = OnceLock::new();
-    EDGE.get_or_init(|| Edge::new("regional", Some(&"eu".parse().unwrap())).unwrap()).clone()
+    EDGE.get_or_init(|| Edge::new("regional", Some(&region("eu"))).unwrap()).clone()
 }
 
 /// The region `eu` of `eu` and `us`.
