@@ -42,7 +42,7 @@ pub struct WholePlan {
 }
 
 impl WholePlan {
-    /// Takes about ten minutes with five rounds on two cores.
+    /// Takes about fifteen minutes with five rounds on two cores.
     pub fn of(rounds: usize) -> Self {
         Self {
             pace: Schedule { rounds, time: Duration::from_secs(1) },
