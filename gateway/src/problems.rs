@@ -18,8 +18,8 @@ pub const CODES: &[ProblemCode] = &[
     ProblemCode::new(
         "head-too-large",
         &[431],
-        "The request line and headers together exceed the limit of the gateway.",
-        "Send fewer or shorter headers.",
+        "The URL and the headers together are too long for the gateway, or there are too many headers.",
+        "Send a shorter URL, or fewer or shorter headers.",
     ),
     ProblemCode::new(
         "malformed-query",

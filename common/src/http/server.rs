@@ -33,6 +33,8 @@ use crate::tls::{Operator, Tls};
 
 /// The pause after `accept` fails, for example because too many files are open.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
+/// More than a gateway accepts, because it adds headers of its own.
+const MAX_HEADERS: usize = 288;
 
 /// Binds a listener. The error names the address.
 pub async fn bind(address: impl ToSocketAddrs + Display) -> anyhow::Result<TcpListener> {
@@ -98,7 +100,9 @@ async fn serve_with(
     stop: CancellationToken,
     drain: Duration,
 ) -> anyhow::Result<()> {
-    let http = Arc::new(auto::Builder::new(TokioExecutor::new()));
+    let mut http = auto::Builder::new(TokioExecutor::new());
+    http.http1().max_headers(MAX_HEADERS);
+    let http = Arc::new(http);
     let graceful = GracefulShutdown::new();
     while let Some((stream, peer)) = accept(&listener, &stop).await {
         let (http, watcher) = (http.clone(), graceful.watcher());

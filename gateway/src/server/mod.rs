@@ -258,7 +258,11 @@ impl Server {
         detected: &Arc<DetectedError>,
     ) -> TokioIo<CheckedStream<T>> {
         let this = self.clone();
-        let refuse = move || this.refuse(Malformed::Framing(FramingError::HeadTooLarge), peer, false);
+        let refuse = move || {
+            let mut response = this.refuse(Malformed::Framing(FramingError::HeadTooLarge), peer, false);
+            set_date(response.headers_mut());
+            response
+        };
         TokioIo::new(CheckedStream::new(stream, detected.clone(), &self.options, refuse))
     }
 
@@ -291,15 +295,16 @@ impl Server {
         }
         let mut response = self.api.handle(request.map(Body::new), peer).await;
         add_security_headers(response.headers_mut(), is_page);
-        shift_date(response.headers_mut());
+        // The pages take the server's time from `Date`, which hyper fills in from the system's clock.
+        if clock::offset_secs() != 0 {
+            set_date(response.headers_mut());
+        }
         Ok(response)
     }
 }
 
-/// The pages take the server's time from `Date`, which hyper fills in from the system's clock.
-fn shift_date(headers: &mut HeaderMap) {
-    if clock::offset_secs() != 0
-        && let Ok(date) = DateTimePrinter::new().timestamp_to_rfc9110_string(&clock::now())
+fn set_date(headers: &mut HeaderMap) {
+    if let Ok(date) = DateTimePrinter::new().timestamp_to_rfc9110_string(&clock::now())
         && let Ok(date) = HeaderValue::try_from(date)
     {
         headers.insert(header::DATE, date);

@@ -204,7 +204,7 @@ async fn malformed_requests_are_rejected_and_smuggle_no_other_request() {
         if !part.is_empty() {
             let head = received.to_ascii_lowercase();
             assert!(
-                ["application/problem+json", "x-request-id: ", "x-region: "]
+                ["application/problem+json", "x-request-id: ", "x-region: ", "date: "]
                     .iter()
                     .all(|part| head.contains(part)),
                 "{what}: {received:?}"

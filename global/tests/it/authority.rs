@@ -362,3 +362,11 @@ async fn a_port_that_is_in_use_fails_the_start() {
         assert_eq!(ended.unwrap().unwrap_err().to_string(), expected);
     }
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_headers_of_a_client_and_those_of_a_gateway_are_accepted_together() {
+    let (_postgres, s) = start().await;
+    let request = s.request(Method::GET, "/.well-known/jwks.json", None);
+    let request = (0..256 + 16).fold(request, |request, n| request.header(format!("x-{n}"), "1"));
+    s.send(request).await.expect(200);
+}
