@@ -105,11 +105,10 @@ fn malformed(error: &serde_json::Error) -> Problem {
 
 fn data_problem(path: &str, message: &str) -> Problem {
     let message = message.split(" at line ").next().unwrap_or(message);
-    // serde's message names an unknown or missing field between backticks; its path ends at the parent.
-    let named = message
-        .split('`')
-        .nth(1)
-        .filter(|_| message.starts_with("unknown field") || message.starts_with("missing field"));
+    // serde's message names an unknown, missing or repeated field between backticks; its path ends at the parent.
+    let named = message.split('`').nth(1).filter(|_| {
+        ["unknown field", "missing field", "duplicate field"].iter().any(|how| message.starts_with(how))
+    });
     let field = match (path, named) {
         (".", Some(name)) => name.to_owned(),
         (path, Some(name)) if path.ends_with(name) => path.to_owned(),
@@ -117,7 +116,25 @@ fn data_problem(path: &str, message: &str) -> Problem {
         (".", None) => "body".to_owned(),
         (path, None) => path.to_owned(),
     };
-    Problem::invalid(field, message)
+    Problem::invalid(field, without_rust_types(message))
+}
+
+/// serde ends its message with the name of the type that it expected.
+fn without_rust_types(message: &str) -> String {
+    let Some((found, expected)) = message.rsplit_once(", expected ") else { return message.to_owned() };
+    let expected = match expected {
+        "u8" => "a whole number from 0 to 255",
+        "u16" => "a whole number from 0 to 65535",
+        "u32" => "a whole number from 0 to 4294967295",
+        "u64" | "usize" => "a whole number that is not negative",
+        "i16" => "a whole number from -32768 to 32767",
+        "i32" => "a whole number from -2147483648 to 2147483647",
+        "i64" => "a whole number",
+        "f32" | "f64" => "a number",
+        other if other.starts_with("struct ") => "an object",
+        other => other,
+    };
+    format!("{found}, expected {expected}")
 }
 
 impl<T: Serialize> IntoResponse for Json<T> {
@@ -241,6 +258,19 @@ mod tests {
         assert_eq!(fault(r#"{"seats":[{"seat":"A1","row":"x"}]}"#), (422, "seats[0].row".into()));
         assert_eq!(fault(r#"{"seats":[{"seat":"A1","row":1,"x":1}]}"#), (422, "seats[0].x".into()));
         assert_eq!(fault(&"[".repeat(10_000)), (422, "body".into()));
+    }
+
+    #[test]
+    fn a_repeated_field_is_named_and_no_rust_type_is() {
+        assert_eq!(fault(r#"{"seats":[],"seats":[]}"#), (422, "seats".into()));
+        for (text, end) in [
+            (r#"{"seats":[{"seat":"A1","row":300}]}"#, "expected a whole number from 0 to 255"),
+            (r#"{"seats":["A1"]}"#, "expected an object"),
+            (r#"{"seats":[{"seat":1}]}"#, "expected a string"),
+        ] {
+            let problem = from_json::<Body>(text.as_bytes()).unwrap_err();
+            assert!(problem.errors[0].message.ends_with(end), "{problem:?}");
+        }
     }
 
     #[test]

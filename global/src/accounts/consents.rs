@@ -13,7 +13,7 @@ use http::StatusCode;
 use jiff::Timestamp;
 use serde::Serialize;
 
-use super::store;
+use super::{no_account, store};
 use crate::app::App;
 use crate::fault::Result;
 use crate::{db, platform_version};
@@ -87,7 +87,7 @@ pub async fn give(
     platform_version::require(&tx, SINCE_VERSION).await?;
     // The lock keeps a consent from being written after the account's deletion.
     if store::find_for_update(&tx, user).await?.is_none_or(|account| account.deleted) {
-        return Err(Problem::unauthorized("this account was deleted").into());
+        return Err(no_account().into());
     }
     let sql = "INSERT INTO consents AS c (user_id, company_id) SELECT $1, id FROM companies WHERE id = $2
                ON CONFLICT (user_id, company_id) DO UPDATE

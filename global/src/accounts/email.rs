@@ -8,7 +8,7 @@ use common::problem::ProblemDetails;
 use http::StatusCode;
 use serde::Deserialize;
 
-use super::{store, token};
+use super::{no_account, store, token};
 use crate::app::App;
 use crate::audit;
 use crate::client::Client;
@@ -71,7 +71,7 @@ pub async fn resend(State(app): State<App>, authorized: Authorized, client: Clie
     let db = app.db().await?;
     token::count_attempt(&app, &db, &format!("resend {user}"), &client).await?;
     let account = store::find(&db, user).await?.filter(|a| !a.deleted);
-    let account = account.ok_or_else(|| Problem::unauthorized("this account was deleted"))?.user;
+    let account = account.ok_or_else(no_account)?.user;
     if let Some(address) = account.email.filter(|_| !account.email_verified) {
         message_limits::require(&app, &db, Channel::VerifyMail, &address, user, &client).await?;
         outbox::enqueue(&db, Kind::Verify, Some(user), &address).await?;

@@ -10,7 +10,7 @@ use http::StatusCode;
 use serde::Deserialize;
 use serde_json::json;
 
-use super::{User, auth, commit_rights_change, confirm, guests, rules, store, token};
+use super::{User, auth, commit_rights_change, confirm, guests, no_account, rules, store, token};
 use crate::app::App;
 use crate::audit;
 use crate::client::Client;
@@ -22,10 +22,6 @@ use crate::patch::present;
 use crate::policy::store::{has_admin, load};
 use crate::sms::codes;
 
-fn account_deleted() -> Problem {
-    Problem::unauthorized("this account was deleted")
-}
-
 /// The caller's own account.
 #[utoipa::path(get, path = "/v1/me", tag = "accounts", operation_id = "get_me",
     params(("If-None-Match" = Option<String>, Header, description = "The `ETag` of the caller's copy")),
@@ -36,7 +32,7 @@ fn account_deleted() -> Problem {
 pub async fn get(State(app): State<App>, authorized: Authorized, conditions: Conditions) -> Result<Response> {
     let db = app.db().await?;
     let account = store::find(&db, authorized.actor()?.user()).await?;
-    let mut account = account.filter(|a| !a.deleted).ok_or_else(account_deleted)?;
+    let mut account = account.filter(|a| !a.deleted).ok_or_else(no_account)?;
     // Whoever reads the mails about one order need not be the owner of the account.
     if let Some(order) = authorized.only_order() {
         let email = super::guests::orders::corrected_address(&db, order).await?;
@@ -124,8 +120,7 @@ pub async fn update(
     reject_invalid_fields(faults.into_iter().flatten().collect())?;
     let region: Option<Option<RegionName>> = change.region.map(|name| name?.trim().parse().ok());
 
-    let account =
-        store::find(&app.db().await?, id).await?.filter(|a| !a.deleted).ok_or_else(account_deleted)?;
+    let account = store::find(&app.db().await?, id).await?.filter(|a| !a.deleted).ok_or_else(no_account)?;
     let names_contact = email.is_some() || change.phone.is_some();
     let new_email = email.is_some() && email != account.user.email;
     let new_phone = change.phone.as_ref().is_some_and(|phone| *phone != account.user.phone);
@@ -137,8 +132,7 @@ pub async fn update(
 
     let mut db = app.db().await?;
     let tx = db.transaction().await?;
-    let before =
-        store::find_for_update(&tx, id).await?.filter(|a| !a.deleted).ok_or_else(account_deleted)?.user;
+    let before = store::find_for_update(&tx, id).await?.filter(|a| !a.deleted).ok_or_else(no_account)?.user;
     conditions.require_version(before.version)?;
     if names_contact && (&before.email, &before.phone) != (&account.user.email, &account.user.phone) {
         // What was confirmed above was another change.
@@ -208,7 +202,7 @@ pub async fn update(
         address: &client.address,
     };
     audit::write(&tx, entry).await?;
-    let after = store::find(&tx, id).await?.ok_or_else(account_deleted)?.user;
+    let after = store::find(&tx, id).await?.ok_or_else(no_account)?.user;
     if before.email.as_deref() != Some(&email) {
         message_limits::require(&app, &tx, Channel::VerifyMail, &email, id, &client).await?;
         guests::change_contact(&tx, &app.sealing, id, &email).await?;
@@ -262,8 +256,7 @@ pub async fn delete(
 ) -> Result<StatusCode> {
     let claims = &authorized.actor()?.claims;
     let id = claims.sub;
-    let account =
-        store::find(&app.db().await?, id).await?.filter(|a| !a.deleted).ok_or_else(account_deleted)?;
+    let account = store::find(&app.db().await?, id).await?.filter(|a| !a.deleted).ok_or_else(no_account)?;
     // A guest has no password.
     if !account.user.guest {
         confirm::require_owner(&app, &client, claims, &account, body.current_password).await?;
@@ -274,8 +267,7 @@ pub async fn delete(
     feed::store::lock(&tx).await?;
     let policy = load(&tx).await?.compile(0).await?;
     let had_admin = has_admin(&tx, &policy).await?;
-    let account =
-        store::find_for_update(&tx, id).await?.filter(|a| !a.deleted).ok_or_else(account_deleted)?;
+    let account = store::find_for_update(&tx, id).await?.filter(|a| !a.deleted).ok_or_else(no_account)?;
     // Mails to a guest's address may belong to another account.
     let own_address = account.user.email.as_deref().filter(|_| !account.user.guest);
     outbox::delete_user(&tx, id, own_address).await?;

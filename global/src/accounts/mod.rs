@@ -25,7 +25,7 @@ pub mod token;
 pub mod users;
 
 use common::authz::{Policy, RoleGrant};
-use common::{CompanyId, RegionName, UserId};
+use common::{CompanyId, Problem, RegionName, UserId};
 use deadpool_postgres::Transaction;
 use jiff::Timestamp;
 use serde::Serialize;
@@ -34,6 +34,11 @@ use crate::app::App;
 use crate::fault::Result;
 use crate::policy::store::{has_admin, last_admin};
 use crate::{audit, feed};
+
+/// For a valid token whose subject has no account.
+fn no_account() -> Problem {
+    Problem::unauthorized("the caller is an API key, which has no account, or its account was deleted")
+}
 
 /// An account as its owner and admins see it.
 #[derive(Clone, Debug, Serialize, utoipa::ToSchema)]

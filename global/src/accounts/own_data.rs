@@ -11,7 +11,7 @@ use serde_json::Value;
 use tokio_postgres::Row;
 
 use super::consents::{self, Consent};
-use super::{User, store};
+use super::{User, no_account, store};
 use crate::app::App;
 use crate::db;
 use crate::fault::Result;
@@ -64,7 +64,7 @@ struct AccountEvent {
 pub async fn download(State(app): State<App>, authorized: Authorized) -> Result<Json<OwnData>> {
     let (user, db) = (authorized.actor()?.user(), app.db().await?);
     let account = store::find(&db, user).await?.filter(|account| !account.deleted);
-    let account = account.ok_or_else(|| Problem::unauthorized("this account was deleted"))?.user;
+    let account = account.ok_or_else(no_account)?.user;
     let sql = "SELECT id, device, address, created_at, last_seen_at, ended_at FROM sessions WHERE user_id = $1 ORDER BY id";
     let session = |row: &Row| StoredSession {
         id: SessionId(row.get("id")),

@@ -8,7 +8,7 @@ use common::problem::ProblemDetails;
 use http::StatusCode;
 use serde::Deserialize;
 
-use super::{confirm, rules, sessions, store};
+use super::{confirm, no_account, rules, sessions, store};
 use crate::app::App;
 use crate::audit;
 use crate::client::Client;
@@ -43,8 +43,7 @@ pub async fn change(
     Json(body): Json<ChangePassword>,
 ) -> Result<StatusCode> {
     let claims = &authorized.actor()?.claims;
-    let account_deleted = || Problem::unauthorized("this account was deleted");
-    let account = store::find(&app.db().await?, claims.sub).await?.ok_or_else(account_deleted)?;
+    let account = store::find(&app.db().await?, claims.sub).await?.ok_or_else(no_account)?;
     let own = [account.user.username.as_deref(), account.user.email.as_deref(), Some(&account.user.name)];
     let own: Vec<&str> = own.into_iter().flatten().collect();
     reject_invalid_fields(rules::password("new_password", &body.new_password, &own).into_iter().collect())?;
@@ -55,7 +54,7 @@ pub async fn change(
     let mut db = app.db().await?;
     let tx = db.transaction().await?;
     feed::store::lock(&tx).await?;
-    let present = store::find_for_update(&tx, claims.sub).await?.ok_or_else(account_deleted)?;
+    let present = store::find_for_update(&tx, claims.sub).await?.ok_or_else(no_account)?;
     if present.password_hash != account.password_hash {
         return Err(Problem::conflict("password-changed", "the password was changed just now").into());
     }
