@@ -183,9 +183,11 @@ impl Leadership {
         self.execute_effects(effects)
     }
 
-    /// Waits for the next events. Cancel safe.
+    /// Waits for the next events. Returns none if only the local store has become free for more entries: other regions may have
+    /// committed everything before, and then no event would follow for the commands that wait. Cancel safe.
     pub async fn next(&mut self) -> Vec<LeadershipEvent> {
         loop {
+            let (was_writing, was_settled) = (!self.writes.is_empty(), self.is_settled());
             let tick = self.next_tick();
             let mut events = tokio::select! {
                 biased;
@@ -203,7 +205,9 @@ impl Leadership {
                 self.lease.note(since);
             }
             events.append(&mut self.prove());
-            if !events.is_empty() {
+            let has_become_free =
+                (was_writing && self.writes.is_empty()) || (!was_settled && self.is_settled());
+            if has_become_free || !events.is_empty() {
                 return events;
             }
         }

@@ -48,6 +48,34 @@ async fn a_commit_is_announced_again_when_the_local_store_has_it() {
     panic!("the leader never recognized a repeated key while its own store was blocked");
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_command_that_waits_for_a_slow_local_store_needs_no_later_one() {
+    let platform = Platform::start().await;
+    let eu = &platform.engines["eu"];
+    let client = eu.pool.get().await.unwrap();
+    for _ in 0..5 {
+        let show = platform.show().await;
+        platform.agree(show).await;
+        client.batch_execute("BEGIN; LOCK TABLE show_journal IN EXCLUSIVE MODE").await.unwrap();
+        let locked = Instant::now();
+        // The other regions commit as many entries as the local store may be writing.
+        for seat in &SEATS[..3] {
+            let _ = platform.book("eu", show, seat, None).await.unwrap();
+        }
+        let mut waiting = std::pin::pin!(eu.leaders.execute(show, reserve_seat(show, SEATS[3], None)));
+        let is_sent = futures::poll!(&mut waiting).is_pending();
+        wait_until("the leader has the command", async || eu.leaders.fullest_mailbox() == 0).await;
+        client.batch_execute("ROLLBACK").await.unwrap();
+        // After some seconds the writes time out, which is another case. A slow machine then tries again.
+        if is_sent && locked.elapsed() < Duration::from_secs(3) {
+            let result = waiting.await.map(|(_, result)| result);
+            assert!(matches!(result, Ok(CommandResult::Done { .. })), "{result:?}");
+            return;
+        }
+    }
+    panic!("three bookings never took less than three seconds");
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn a_booking_needs_two_of_three_regions() {
     let platform = Platform::start().await;
