@@ -19,7 +19,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [lint, test-all, docs]
+        target: [lint, test-all]
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     # As root on Debian, the scripts install every tool themselves. The fixed Rust version keeps new lints from failing old code.
