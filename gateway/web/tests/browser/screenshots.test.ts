@@ -5,13 +5,14 @@ import { fileURLToPath } from 'node:url';
 import type { Locator, Page } from 'playwright-core';
 
 import type { Cinema, Show } from '../../src/api/types.ts';
-import { get, list, post } from './api.ts';
+import { get, here, list, post, put, until } from './api.ts';
 import { giveName, visit, visitAs, workAt } from './browser.ts';
 import { now } from './clock.ts';
 import { evening, groupCode, openScanner, scan } from './door.ts';
-import { dayIn, sell, untilListed } from './fixtures.ts';
+import { dayIn, newAddress, newCinema, newShow, sell, untilListed } from './fixtures.ts';
 import { longTest } from './long.ts';
 import { brandedCinema, readMail } from './papers.ts';
+import { mailTo } from './platform.ts';
 import { invitationLink } from './team.ts';
 import { assertFits, key, openTill, printed, tile } from './till.ts';
 
@@ -292,4 +293,105 @@ walk('the picture of a film', async () => {
   });
   const page = await visitAs('admin', `/staff/films?film=${id}`, { ...DESK, viewport: { width: 1100, height: 1000 } });
   await picture(page, 'film', page.getByLabel('Local title'));
+});
+
+walk('the pictures of a delay and of the foyer screen', async () => {
+  const { cinema, show } = await emptyDemoShow();
+  const hall = await post(`/v1/cinemas/${cinema.id}/halls`, { name: 'Galerie', grid: { rows: 6, seats: 10 } });
+  // Only a show that begins soon can be delayed, and the demo has none at night.
+  const starts_at = new Date((Math.floor(now() / 900_000) + 2) * 900_000).toISOString();
+  const soon = await post<Show>('/v1/shows', { hall_id: hall.id, movie_id: show.movie_id, starts_at });
+  await untilListed(cinema, ({ id }) => id === soon.id);
+  const page = await visitAs('manager', '/staff', DESK);
+  await workAt(page, cinema, soon.business_date);
+  await page
+    .locator('.slots li', { hasText: 'Galerie' })
+    .getByRole('button', { name: /^Delay/ })
+    .click();
+  await page.getByLabel('Minutes after').fill('10');
+  await picture(page, 'delay', page.getByRole('dialog'));
+  await page.keyboard.press('Enter');
+  await untilListed(cinema, ({ id, delay_min }) => id === soon.id && delay_min === 10);
+
+  const address = await page.getByRole('link', { name: 'foyer' }).getAttribute('href');
+  const screen = await visit(address!, { ...WIDE, viewport: { width: 1280, height: 720 } });
+  // Two pages take turns; the delayed show is on the first.
+  await picture(screen, 'foyer', screen.locator('main li', { hasText: 'Galerie' }));
+  // It would otherwise lead the programme, which other tests look at.
+  await post(`/v1/shows/${soon.id}/cancel`, { reason: 'The test is over.' });
+});
+
+walk('the picture of a closed shift', async () => {
+  const cinema = await newCinema(undefined, here, { name: 'Capitol' });
+  const show = await newShow({ cinema });
+  await put(`/v1/cinemas/${cinema.id}/till`, { cash: 'shifts' });
+  // `sell` uses the admin's account, so its cash belongs to this shift.
+  const page = await visitAs('admin', '/staff', DESK);
+  await workAt(page, cinema);
+  const dialog = page.getByRole('dialog');
+  const count = async (name: string, amount: string) => {
+    await key(page, name).click();
+    await dialog.locator('input:focus').fill(amount);
+    await dialog.getByRole('button', { name }).click();
+  };
+  await count('Open shift', '150');
+  await dialog.waitFor({ state: 'detached' });
+  await sell(show, 10);
+  await count('Close shift', '274.50');
+  await picture(page, 'shift', dialog.getByRole('row', { name: /Difference.*0[.,]50/ }));
+});
+
+walk('the pictures of devices, the newsletter and a webhook', async () => {
+  const cinema = await newCinema(undefined, here, { name: 'Gloria' });
+  const devices = `/v1/cinemas/${cinema.id}/devices`;
+  for (const [name, job] of Object.entries({ 'Box office': 'till', 'Main entrance': 'door' })) {
+    const { code } = await post<{ code: string }>(devices, { name, job });
+    await post('/v1/devices/enrol', { code });
+  }
+  await post(devices, { name: 'Snack bar', job: 'till' });
+  await put(`/v1/cinemas/${cinema.id}/pin`, { pin: '2580' });
+  const page = await visitAs('admin', '/staff/devices', { ...DESK, viewport: { width: 1280, height: 760 } });
+  await workAt(page, cinema);
+  await page.getByText('Remove PIN').waitFor();
+  await picture(page, 'devices', page.getByRole('row', { name: /Box office.*Enrolled/ }));
+
+  await page.goto('/staff/webhooks');
+  await key(page, 'Add an endpoint').last().click();
+  await page.getByLabel('Address').fill('https://accounting.example.org/marquee');
+  await page.getByLabel('Name').fill('Accounting');
+  await picture(page, 'webhook', page.getByLabel('All events'));
+  await page.keyboard.press('Escape');
+
+  await page.getByRole('link', { name: 'Newsletter' }).click();
+  await picture(page, 'newsletter', key(page, 'Download'));
+});
+
+walk('the picture of a reservation', async () => {
+  const { cinema, show } = await emptyDemoShow();
+  const page = await openTill(cinema, { colorScheme: 'light' });
+  await page.goto(`/staff/till?show=${show.id}`);
+  for (const name of ['Adult', 'Child']) await tile(page, name).first().click();
+  await key(page, 'Reserve').click();
+  await page.getByRole('dialog').locator('input:focus').fill('Ann Example');
+  await page.keyboard.press('Enter');
+  await picture(page, 'reservation', page.getByText('To be paid by'));
+});
+
+walk('the picture of a waiting list', async () => {
+  const { cinema, show } = await emptyDemoShow();
+  const hall = await post(`/v1/cinemas/${cinema.id}/halls`, { name: 'Loge', grid: { rows: 1, seats: 8 } });
+  const starts_at = `${dayIn(2)}T19:00:00Z`;
+  const { id } = await post('/v1/shows', { hall_id: hall.id, movie_id: show.movie_id, starts_at });
+  await sell(id, 8);
+  const page = await visit(`/waiting/${id}`, { ...PHONE, viewport: { width: 390, height: 640 } });
+  const email = newAddress('ann');
+  await page.getByLabel('Name').fill('Ann Example');
+  await page.getByLabel('Email').fill(email);
+  await key(page, 'Join the waiting list').click();
+  await page.getByText('You are not on the list yet').waitFor();
+  const link = () => mailTo(email, 'Confirm your email address')?.match(/\/account\/verify\S+/)?.[0];
+  await until(() => Promise.resolve(!!link()));
+  await page.goto(link()!);
+  await page.locator('main').getByRole('button').click();
+  await picture(page, 'waiting-list', page.getByRole('heading', { name: 'You are number 1 on the list' }));
 });
