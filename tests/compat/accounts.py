@@ -10,7 +10,10 @@ from running import Request
 
 PASSWORD = "a seat in row F"
 STAFF = {"manager": "manager", "cashier": "employee", "operator": "operator", "usher": "usher"}
+# Callers whose token is an API key with that role.
+KEY_ROLES = ("reader", "newsletter")
 CUSTOMERS = ("ann", "bob")
+ADMIN_PASSWORD = "only-for-this-sample-account-admin"
 POSTER = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGNoAAAAggCBd81ytgAAAABJRU5ErkJggg=="
 
 
@@ -27,7 +30,7 @@ class Accounts:
 
     def create(self) -> None:
         client = self.client
-        client.tokens["admin"] = self.sign_in("admin", client.platform.run["accounts"][0]["password"])["access_token"]
+        client.tokens["admin"] = self.sign_in("admin", ADMIN_PASSWORD)["access_token"]
         client.write("admin", "POST", "/v1/policies", rule("usher", "check_in", "create", "eu"), 201)
         client.write("admin", "POST", "/v1/policies", rule("manager", "show", "block"), 201)
         client.write("admin", "DELETE", "/v1/policies", rule("employee", "show", "block"), 204)
@@ -63,7 +66,8 @@ class Accounts:
 
     def read(self) -> None:
         client = self.client
-        for name in client.tokens:
+        # An API key as a bearer token gets new claims each time, and its use would change the list of keys.
+        for name in (name for name in client.tokens if name not in KEY_ROLES):
             client.get(name, "/v1/auth/verify", 401 if name in ("locked", "gone", "signed-out", "revoked") else 200)
         for path in ("/v1/me", "/v1/auth/sessions", "/v1/reservations", "/v1/payments"):
             client.get("ann", path)
@@ -99,7 +103,7 @@ class Accounts:
         client.write("admin", "DELETE", "/v1/policies", rule("usher", "ticket", "read"), 204)
         client.get("ann", "/v1/users", 403)
         if self.version >= 2:
-            admin = self.sign_in("admin", client.platform.run["accounts"][0]["password"])["access_token"]
+            admin = self.sign_in("admin", ADMIN_PASSWORD)["access_token"]
             self.use_key(client.post(admin, "/v1/auth/api-keys", {"name": "export", "roles": [{"role": "operator"}]}))
 
     def add_film(self, title: str) -> str:

@@ -36,7 +36,7 @@ def euros(cents: int) -> dict[str, Any]:
 
 
 class Cinema:
-    def __init__(self, client: Client, version: int, name: str, movie: str) -> None:
+    def __init__(self, client: Client, version: int, name: str, movie: str, founder: str = "manager") -> None:
         self.client, self.version, self.movie = client, version, movie
         self.shows: list[str] = []
         # By what happened to them.
@@ -44,7 +44,7 @@ class Cinema:
         self.codes: dict[str, Any] = {}
         self.tickets: dict[str, list[str]] = {}
         place = {"address": "Straße 1, Berlin", "latitude": 52.5, "longitude": 13.4, "time_zone": "Europe/Berlin"}
-        self.id: str = client.post("manager", "/v1/cinemas", {"name": "Draft", "currency": "EUR"} | place)["id"]
+        self.id: str = client.post(founder, "/v1/cinemas", {"name": "Draft", "currency": "EUR"} | place)["id"]
         self.path = f"/v1/cinemas/{self.id}"
         client.write("manager", "PATCH", self.path, {"name": name})
         grid = {"rows": 3, "seats": 8, "premium_rows": ["C"], "accessible": ["A1"], "companion": ["A2"]}

@@ -14,10 +14,13 @@ TIME = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)")
 # A platform chooses other ports if its own are taken.
 PORT = re.compile(r"(?<=//127\.0\.0\.1):\d+")
 # Random, or derived from a new id.
-RANDOM_FIELDS = ("reference", "token", "access_token", "refresh_token", "key")
+RANDOM_FIELDS = ("reference", "token", "access_token", "refresh_token", "key", "secret", "session_id")
 GIFT_CODE = re.compile(r"[0-9A-Z]{4}(-[0-9A-Z]{4}){3}")
-# Only their types are compared: they count down, or are wording that the API does not promise.
-CHANGING_FIELDS = ("expires_in_seconds", "instance", "detail", "message")
+SHORT_CODE = re.compile(r"(TK|GR)[A-Z]{100,}")
+# Only their types are compared: they follow the clock, or are wording that the API does not promise.
+CHANGING_FIELDS = ("expires_in_seconds", "next_attempt_at", "instance", "detail", "message")
+# The API does not promise their content. Recorded cursors are sent back, and a QR code's text stands beside it.
+OPAQUE_FIELDS = ("next_cursor", "qr_svg")
 
 
 @dataclass(frozen=True)
@@ -58,6 +61,11 @@ class Comparison:
             return True
         if not isinstance(recorded, str):
             return False
+        if name in OPAQUE_FIELDS:
+            return bool(present)
+        if name == "etag" and recorded.startswith("W/"):
+            # A digest of a feed, whose links contain the port.
+            return bool(present)
         if name == "etag":
             # A version, and a digest of the body, which new fields change.
             return bool(recorded.split("-")[0] == present.split("-")[0])
@@ -65,7 +73,8 @@ class Comparison:
             if TIME.fullmatch(recorded):
                 return TIME.fullmatch(present) is not None
             is_id = ID.fullmatch(recorded) and ID.fullmatch(present) and recorded[:4] == present[:4]
-            if is_id or name in RANDOM_FIELDS or GIFT_CODE.fullmatch(recorded):
+            is_code = SHORT_CODE.fullmatch(recorded) and SHORT_CODE.fullmatch(present)
+            if is_id or is_code or name in RANDOM_FIELDS or GIFT_CODE.fullmatch(recorded):
                 self.renamed[recorded] = present
         return PORT.sub("", self.rename(recorded)) == PORT.sub("", present)
 

@@ -54,6 +54,13 @@ RESERVE = r"POST /v1/shows/\w+/reservations"
 MANAGER = {"role": "manager", "includes": "employee"}
 OWNER = {"role": "owner", "includes": "manager"}
 
+
+def after_restore(version: int) -> Correction:
+    """The one way in which a restored backup must differ from the folder of which it was taken."""
+    reason = "Receipts may have been lost, so later ones get a new series."
+    return Correction(version, ".*", r".*\.series", re.compile(".+"), re.compile(r".+-R\d{12}"), reason, True)
+
+
 CORRECTIONS = [
     *(Correction(1, SHOWS, r".*\.availability\.free", seats, 0, CANCELED) for seats in (5, 6)),
     *(Correction(1, SHOWS, r".*\.availability\.blocked", 0, seats, CANCELED) for seats in (5, 6)),

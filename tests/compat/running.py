@@ -1,4 +1,4 @@
-"""Runs `marquee up`, and sends requests to it."""
+"""Runs a platform, and sends requests to it."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ class Platform:
     program: Path
     data: Path
     environment: dict[str, str]
-    # The content of `run.json`.
+    # The content of `run.json`; for `marquee serve`, only `gateways`.
     run: Any
 
     def send(self, request: Request, token: str = "") -> Response:
@@ -79,6 +79,9 @@ class Platform:
         kept = {name: response.headers[name] for name in KEPT_HEADERS if name in response.headers}
         return Response(response.status, kept, parsed(kept.get("content-type", ""), content))
 
+    def now(self) -> float:
+        return time.time() + int(self.environment.get("MARQUEE_CLOCK_OFFSET_SECS", 0))
+
     def command(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run([str(self.program), *arguments], env=self.environment, capture_output=True, encoding="utf-8")
 
@@ -95,22 +98,33 @@ def parsed(content_type: str, content: bytes) -> Any:
 
 @contextmanager
 def up(program: Path, data: Path, *flags: str, clock_offset_secs: int = 0) -> Iterator[Platform]:
+    command = [str(program), "up", "--regions", REGION, "--no-limits", *flags]
+    environment = environment_for(data, clock_offset_secs)
+    with started(command, environment, data / "up.log", "Marquee is up"):
+        yield Platform(program, data, environment, json.loads((data / "run.json").read_text()))
+
+
+def environment_for(data: Path, clock_offset_secs: int) -> dict[str, str]:
     environment = {name: value for name, value in os.environ.items() if not name.startswith("MARQUEE_CLOCK_")}
     environment["MARQUEE_DATA"] = str(data)
     if clock_offset_secs:
         environment["MARQUEE_CLOCK_OFFSET_SECS"] = str(clock_offset_secs)
-    log, run = data / "up.log", data / "run.json"
-    with log.open("wb") as output:
-        command = [str(program), "up", "--regions", REGION, "--no-limits", *flags]
-        launcher = subprocess.Popen(command, env=environment, stdin=subprocess.DEVNULL, stdout=output, stderr=output)
+    return environment
+
+
+@contextmanager
+def started(command: list[str], environment: dict[str, str], log: Path, ready: str) -> Iterator[None]:
+    """Runs the command in the folder of its log, and waits until the log has the text `ready`."""
+    with log.open("wb") as out:
+        process = subprocess.Popen(command, cwd=log.parent, env=environment, stdin=subprocess.DEVNULL, stdout=out, stderr=out)
     try:
-        wait_until("the platform", lambda: b"Marquee is up" in log.read_bytes() or launcher.poll() is not None, START_SECS)
-        if launcher.poll() is not None:
-            raise RuntimeError(f"`marquee up` failed:\n{log.read_text(encoding='utf-8')}")
-        yield Platform(program, data, environment, json.loads(run.read_text()))
+        wait_until("the platform", lambda: ready.encode() in log.read_bytes() or process.poll() is not None, START_SECS)
+        if process.poll() is not None:
+            raise RuntimeError(f"`marquee {command[1]}` failed:\n{log.read_text(encoding='utf-8')}")
+        yield
     finally:
-        launcher.terminate()
-        launcher.wait()
+        process.terminate()
+        process.wait()
 
 
 def wait_until(what: str, look: Callable[[], T | None], secs: float = WAIT_SECS) -> T:

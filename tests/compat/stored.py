@@ -45,12 +45,19 @@ def pack(data: Path, sample: Path) -> dict[str, Any]:
     positions = {}
     for name in DATABASES:
         with running_postgres(servers / name / "data", secrets[name]) as client:
-            dump = postgres("pg_dump", "--no-owner", "--no-privileges", "marquee", variables=client)
-            query = "SELECT system_identifier, pg_walfile_name(pg_current_wal_lsn()) FROM pg_control_system()"
-            system, log_file = postgres("psql", "-XAtc", query, "marquee", variables=client).strip().split("|")
-        write(sample / "data" / f"{name}.sql", DUMP_NOISE.sub("", dump).encode())
-        positions[name] = {"system": system, "log_file": log_file}
+            write(sample / "data" / f"{name}.sql", dump("marquee", client))
+            positions[name] = position(client)
     return positions
+
+
+def dump(database: str, client: dict[str, str]) -> bytes:
+    return DUMP_NOISE.sub("", postgres("pg_dump", "--no-owner", "--no-privileges", database, variables=client)).encode()
+
+
+def position(client: dict[str, str]) -> dict[str, str]:
+    query = "SELECT system_identifier, pg_walfile_name(pg_current_wal_lsn()) FROM pg_control_system()"
+    system, log_file = postgres("psql", "-XAtc", query, "marquee", variables=client).strip().split("|")
+    return {"system": system, "log_file": log_file}
 
 
 def unpack(sample: Path, data: Path) -> None:
@@ -67,9 +74,9 @@ def unpack(sample: Path, data: Path) -> None:
     for path in servers.rglob("*"):
         give_to("nobody", path)
     secrets = json.loads((data / "secrets.json").read_text())
-    for name, position in facts(sample)["databases"].items():
-        restore((sample / "data" / f"{name}.sql").read_text(encoding="utf-8"), servers / name, secrets[name])
-        continue_from(position, servers / name / "data")
+    for name, dumped in facts(sample)["databases"].items():
+        restore(sample / "data" / f"{name}.sql", servers / name, secrets[name])
+        continue_from(dumped, servers / name / "data")
 
 
 def facts(sample: Path) -> Any:
@@ -81,16 +88,23 @@ def clock_offset_secs(sample: Path) -> int:
     return int(facts(sample)["packed_at"] - time.time()) + 1
 
 
-def restore(dump: str, folder: Path, password: str) -> None:
+def restore(file: Path, folder: Path, password: str) -> None:
     write(folder / "password", password.encode())
     give_to(postgres_user(), folder)
     give_to(postgres_user(), folder / "password")
-    options = ["-D", str(folder / "data"), "-U", "marquee", "--auth=scram-sha-256", "--encoding=UTF8", "--no-sync"]
-    postgres("initdb", *options, f"--locale={locale()}", f"--pwfile={folder / 'password'}")
+    initdb(folder / "data", "--auth=scram-sha-256", f"--pwfile={folder / 'password'}")
     (folder / "password").unlink()
     with running_postgres(folder / "data", password) as client:
-        script = f"CREATE DATABASE marquee;\n\\connect marquee\n{dump}"
-        postgres("psql", "-Xq", "--set=ON_ERROR_STOP=1", "postgres", variables=client, stdin=script)
+        load(file, "marquee", client)
+
+
+def initdb(cluster: Path, *options: str) -> None:
+    postgres("initdb", "-D", str(cluster), "-U", "marquee", "--encoding=UTF8", "--no-sync", f"--locale={locale()}", *options)
+
+
+def load(file: Path, database: str, client: dict[str, str]) -> None:
+    script = f"CREATE DATABASE {database};\n\\connect {database}\n{file.read_text(encoding='utf-8')}"
+    postgres("psql", "-Xq", "--set=ON_ERROR_STOP=1", "postgres", variables=client, stdin=script)
 
 
 def continue_from(position: dict[str, str], cluster: Path) -> None:

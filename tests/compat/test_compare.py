@@ -37,3 +37,13 @@ class Responses(unittest.TestCase):
         for items, expected in (([0, 1, 3, 2], []), ([0, 1], ["items"])):
             present = self.comparison.without_added_items(recorded, {"items": [{"a": item} for item in items]})
             self.assertEqual(self.paths(recorded, present), expected)
+
+    def test_only_the_short_code_of_a_new_ticket_may_differ(self) -> None:
+        old, new = ({"code": "TK" + letter * 180} for letter in "BC")
+        self.assertEqual(self.paths(old, new), ["code"])
+        self.assertEqual(self.paths(old, {"code": ""}, is_fresh=True), ["code"])
+        self.assertEqual(self.paths(old, new, is_fresh=True), [])
+
+    def test_a_cursor_may_change_but_not_vanish(self) -> None:
+        for present, expected in (("b", []), ("", ["next_cursor"]), (None, ["next_cursor"])):
+            self.assertEqual(self.paths({"next_cursor": "a"}, {"next_cursor": present}), expected)
