@@ -10,6 +10,7 @@ mod counts;
 mod database;
 mod deciding;
 mod event;
+mod export;
 mod faults;
 mod fold;
 mod forward;
@@ -36,6 +37,7 @@ mod world;
 pub mod year;
 
 pub use counts::{Counts, EXPECTED};
+pub use export::write_journals;
 pub use run::{HEALED_WITHIN, Run, run, run_with};
 pub use setup::Emphasis;
 pub use world::Violation;

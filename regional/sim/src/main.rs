@@ -1,20 +1,27 @@
 //! `make sim`: runs many seeds on all cores, or prints all events of a single seed. The simulation itself
-//! uses no threads and no clock; only this file does.
+//! uses no threads and no clock; only this file does. `JOURNALS=folder` writes the journals of a single seed to files.
 #![expect(clippy::print_stdout, reason = "the results are for people")]
 
+use std::path::Path;
 use std::process::ExitCode;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
 
 use indicatif::{ProgressBar, ProgressStyle};
-use simulation::{Counts, Emphasis, Run, run_with};
+use simulation::{Counts, Emphasis, Run, run_with, write_journals};
 
 /// The number of last lines that are printed of a failing seed's trace.
 const TAIL: usize = 60;
 
 fn main() -> ExitCode {
     let number = |name: &str| std::env::var(name).ok().and_then(|text| text.parse::<u64>().ok());
+    if let Some(folder) = std::env::var_os("JOURNALS").filter(|folder| !folder.is_empty()) {
+        return export(number("SEED"), Path::new(&folder)).unwrap_or_else(|why| {
+            eprintln!("simulation: {why}");
+            ExitCode::FAILURE
+        });
+    }
     if let Some(seed) = number("SEED") {
         return replay(seed);
     }
@@ -38,6 +45,12 @@ fn replay(seed: u64) -> ExitCode {
     }
     println!("{} events, trace {:016x}", run.events, run.trace);
     print_result(&run)
+}
+
+fn export(seed: Option<u64>, folder: &Path) -> Result<ExitCode, String> {
+    let run = run(seed.ok_or("JOURNALS needs a number in SEED")?, false);
+    write_journals(&run.history, folder)?;
+    Ok(print_result(&run))
 }
 
 fn print_result(run: &Run) -> ExitCode {

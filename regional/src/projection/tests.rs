@@ -1,5 +1,7 @@
 //! The read models equal the fold of the journal, however they were built.
 
+mod frozen_journals;
+
 use std::time::{Duration, Instant};
 
 use common::{RefundId, ShowId};

@@ -35,6 +35,7 @@ pub async fn last_backup(pool: &Pool) -> anyhow::Result<Option<Timestamp>> {
 }
 
 /// The times at which a cinema was restored.
+#[cfg_attr(test, derive(Default))]
 pub struct Restores(Vec<Timestamp>);
 
 impl Restores {

@@ -1,9 +1,12 @@
-//! `make year`: simulates a year of a chain, and prints its books beside the provider's.
+//! `make year`: simulates a year of a chain, and prints its books beside the provider's. `JOURNALS=prefix` also
+//! writes the journals of day n to the folder `prefix-n`.
 #![expect(clippy::print_stdout, reason = "the results are for people")]
 
+use std::path::Path;
 use std::process::ExitCode;
 
 use indicatif::{ProgressBar, ProgressStyle};
+use simulation::write_journals;
 use simulation::year::{COMPANIES, Faults, Figure, Year};
 
 const ROWS: [(&str, Figure); 9] = [
@@ -67,8 +70,12 @@ fn run() -> Result<(), String> {
     let style = ProgressStyle::with_template("{bar:40} day {pos}/{len}, {msg}, {eta} left");
     let bar = ProgressBar::new(days).with_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()));
     let mut year = Year::new(seed, days, faults);
+    let journals = std::env::var("JOURNALS").unwrap_or_default();
     for day in 1..=days {
-        year.next_day()?;
+        let history = year.next_day()?.history;
+        if !journals.is_empty() {
+            write_journals(&history, Path::new(&format!("{journals}-{day}")))?;
+        }
         let orders = format!("{} orders", year.counts.of("event: PaymentCompleted"));
         if bar.is_hidden() && day.is_multiple_of(30) {
             eprintln!("day {day}/{days}, {orders}");
