@@ -125,6 +125,12 @@ async fn run_platform(up: Up) -> anyhow::Result<()> {
     };
     eprintln!("ready after {:.1} s", started.elapsed().as_secs_f64());
     launcher::print_report(&platform.run(), platform.data());
+    match stop.run_until_cancelled(platform.complete_demo()).await {
+        Some(Ok(true)) => println!("\nThe demo is complete, with a week of shows and all films."),
+        // The user may be trying out the loss of a region, so the platform keeps running.
+        Some(Err(error)) => eprintln!("the demo is incomplete until the next start: {error:#}"),
+        Some(Ok(false)) | None => {}
+    }
     stop.cancelled().await;
     eprintln!("stopping …");
     platform.stop().await;

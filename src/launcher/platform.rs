@@ -56,10 +56,12 @@ pub(super) struct Inner {
     /// Ensures that only one kill, start or stop runs at a time.
     pub operation: tokio::sync::Mutex<()>,
     control: Mutex<Option<ControlServer>>,
+    demo_remainder: Mutex<Option<crate::seed::Remainder>>,
 }
 
 impl Platform {
-    /// Starts all processes and waits until they are ready. If that fails, it stops them again.
+    /// Starts all processes and waits until they are ready. If that fails, it stops them again. The demo then has the
+    /// shows of the next 24 hours; [`Self::complete_demo`] adds the rest.
     pub async fn start(options: Options) -> anyhow::Result<Self> {
         let stop = options.stop.clone();
         let platform = Self::prepare(options).await?;
@@ -108,6 +110,7 @@ impl Platform {
                 run: Mutex::default(),
                 operation: tokio::sync::Mutex::new(()),
                 control: Mutex::default(),
+                demo_remainder: Mutex::default(),
             }),
         })
     }
@@ -132,14 +135,23 @@ impl Platform {
         upgrade::finish(inner, &run).await;
         if inner.options.demo {
             let (folder, past) = (inner.folder.root(), inner.past.as_ref());
-            let accounts =
+            let (accounts, remainder) =
                 Box::pin(crate::seed::demo(&run, &inner.options, folder, past, &inner.progress)).await?;
             run.accounts.extend(accounts);
+            *lock(&inner.demo_remainder) = remainder;
         }
         inner.publish(run)?;
         *lock(&inner.control) = Some(control::serve(self).await?);
         inner.progress.finish();
         Ok(())
+    }
+
+    /// Adds the demo's advance sales, later shows and other films. Returns whether that was still to do. After an interruption,
+    /// the next start adds the missing shows and films.
+    pub async fn complete_demo(&self) -> anyhow::Result<bool> {
+        let Some(remainder) = lock(&self.inner.demo_remainder).take() else { return Ok(false) };
+        Box::pin(remainder.create(&self.run(), &self.inner.options, self.data())).await?;
+        Ok(true)
     }
 
     /// The description of the running platform, as in `run.json`.

@@ -81,17 +81,15 @@ async fn find(api: &Api, films: &[data::Film]) -> anyhow::Result<Vec<Value>> {
 }
 
 /// Imports all films, unless an earlier run has done so, and waits until the last of them has reached every region.
-pub async fn import_all(api: &Api, run: &Run, folder: &Path, progress: &Progress) -> anyhow::Result<()> {
+pub async fn import_all(api: &Api, run: &Run, folder: &Path) -> anyhow::Result<()> {
     let file = folder.join(IMPORTED_FILE);
     let digest = ring::digest::digest(&ring::digest::SHA256, data::MOVIES_CSV.as_bytes());
     let digest = data_encoding::HEXLOWER.encode(digest.as_ref());
     if std::fs::read_to_string(&file).is_ok_and(|known| known == digest) {
         return Ok(());
     }
-    let report = import::movies(api, data::MOVIES_CSV.into(), import::CSV, progress).await;
+    let report = import::movies(api, data::MOVIES_CSV.into(), import::CSV, &Progress::silent()).await;
     let report = report.context("cannot import the films")?;
-    let (existing, rejected) = (report.total - report.rejected, report.rejected);
-    progress.line(&format!("{existing} films exist; {rejected} rows were rejected"));
     if let Some(last) = report.last_created() {
         let deadline = Instant::now() + FEED_TIMEOUT;
         for (region, gateway) in &run.gateways {
@@ -103,7 +101,7 @@ pub async fn import_all(api: &Api, run: &Run, folder: &Path, progress: &Progress
                     break;
                 }
                 if Instant::now() >= deadline {
-                    progress.line(&format!("{region} has not received all films yet"));
+                    eprintln!("{region} has not received all films yet");
                     break;
                 }
                 tokio::time::sleep(Duration::from_millis(200)).await;

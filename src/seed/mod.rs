@@ -1,5 +1,8 @@
 //! Demo data: accounts, films, nine cinemas, a week of shows and their sales, all created through the public API. Running it
 //! again creates no duplicates and adds shows for the days that have none yet.
+//!
+//! It has two steps, so that `marquee up` can print its address early. The first puts the next shows on sale. The past days are
+//! part of it, because the clock cannot go back once the platform is open.
 
 mod accounts;
 mod cinemas;
@@ -31,7 +34,7 @@ pub(crate) const PAST_DAYS: u32 = 14;
 const PARALLEL: usize = 16;
 /// All cinemas publish at the same time, and on a busy machine their whole weeks would outlast the gateway's deadline.
 const SHOWS_AT_ONCE: usize = 12;
-/// The coming shows within this time have sales.
+/// The coming shows within this time are published in the first step, and have sales.
 const SOLD_AHEAD: SignedDuration = SignedDuration::from_hours(24);
 
 /// A cinema, with the films and the clients of its region.
@@ -43,15 +46,28 @@ struct Site {
     visitors: Vec<Api>,
 }
 
-/// Creates the demo data and returns the created accounts, without the admin's. With `past`, which only a new platform has,
-/// it also creates companies and sales.
+/// The second step: the sales of the next shows, the later days of the week, and the films that are not shown.
+pub(crate) struct Remainder {
+    admin: Api,
+    sites: Vec<OpenSite>,
+}
+
+struct OpenSite {
+    site: Site,
+    /// The shows that the first step has published, with their ids.
+    on_sale: Vec<(String, Show)>,
+    later: Vec<Show>,
+}
+
+/// The first step. Returns the created accounts, without the admin's, and the second step. With `past`, which only a new
+/// platform has, it also creates companies and sales.
 pub(crate) async fn demo(
     run: &Run,
     options: &Options,
     folder: &Path,
     past: Option<&Past>,
     progress: &Progress,
-) -> anyhow::Result<Vec<Account>> {
+) -> anyhow::Result<(Vec<Account>, Option<Remainder>)> {
     let admin = run.account("admin").context("there is no admin account")?;
     let (_, first) = run.gateways.iter().next().context("there is no gateway")?;
     let regions: Vec<RegionName> = run.gateways.keys().map(|r| r.parse()).collect::<Result<_, _>>()?;
@@ -60,7 +76,7 @@ pub(crate) async fn demo(
         // The platform must start all the same, or nobody could turn the factor off.
         Err(failure) if failure.code() == "second-factor-required" => {
             progress.alarm("the admin has a second factor, so no demo data is added");
-            return Ok(wanted);
+            return Ok((wanted, None));
         }
         other => other.context("the admin cannot sign in")?,
     };
@@ -91,23 +107,32 @@ pub(crate) async fn demo(
         }
     }
 
-    // The films that are shown exist now; all others are imported while the shows are created.
-    let catalogue = async {
-        if options.demo_catalogue { films::import_all(&api, run, folder, progress).await } else { Ok(()) }
-    };
-    let programme = async {
-        if let Some(past) = past {
-            live_through(past, &sites, progress).await.context("cannot create the demo's past days")?;
+    if let Some(past) = past {
+        live_through(past, &sites, progress).await.context("cannot create the demo's past days")?;
+    }
+    let now = common::clock::now();
+    let opened = sites.into_iter().map(|site| async move {
+        let week = shows::coming(&site.venue, &site.films, now, options.demo_days);
+        let (soon, later) = week.into_iter().partition(|show| show.starts_at < now + SOLD_AHEAD);
+        site.publish(soon).await.map(|on_sale| OpenSite { site, on_sale, later })
+    });
+    let sites = try_join_all(opened).await.context("cannot create the demo's shows")?;
+    progress.line(&format!("{} demo cinemas exist", sites.len()));
+    Ok((wanted, Some(Remainder { admin: api, sites })))
+}
+
+impl Remainder {
+    pub(crate) async fn create(self, run: &Run, options: &Options, folder: &Path) -> anyhow::Result<()> {
+        let completed = self.sites.into_iter().map(|OpenSite { site, on_sale, later }| async move {
+            site.sell(&on_sale).await?;
+            site.publish(later).await
+        });
+        try_join_all(completed).await.context("cannot create the demo's sales and shows")?;
+        if options.demo_catalogue {
+            films::import_all(&self.admin, run, folder).await?;
         }
-        let now = common::clock::now();
-        let week = |site: &Site| shows::coming(&site.venue, &site.films, now, options.demo_days);
-        let added = try_join_all(sites.iter().map(|site| site.open(week(site), now + SOLD_AHEAD)));
-        added.await.context("cannot create the demo's shows")
-    };
-    let ((), added) = futures::try_join!(catalogue, programme)?;
-    let added: usize = added.into_iter().sum();
-    progress.line(&format!("{} demo cinemas exist; {added} shows were added", sites.len()));
-    Ok(wanted)
+        Ok(())
+    }
 }
 
 /// Plans and sells one past day after the other, and arrives in the present.
@@ -117,7 +142,10 @@ async fn live_through(past: &Past, sites: &[Site], progress: &Progress) -> anyho
     for days_ago in (1..=PAST_DAYS).rev() {
         let now = past.go_to(days_ago)?;
         let day = |site: &Site| shows::of_past_day(&site.venue, &site.films, now);
-        try_join_all(sites.iter().map(|site| site.open(day(site), jiff::Timestamp::MAX))).await?;
+        try_join_all(
+            sites.iter().map(|site| async move { site.sell(&site.publish(day(site)).await?).await }),
+        )
+        .await?;
         progress.tick(1);
     }
     past.end()?;
@@ -126,19 +154,23 @@ async fn live_through(past: &Past, sites: &[Site], progress: &Progress) -> anyho
 }
 
 impl Site {
-    /// Publishes the shows, and sells tickets for those that start before `sold_until`. Returns the number of new shows.
-    async fn open(&self, shows: Vec<Show>, sold_until: jiff::Timestamp) -> anyhow::Result<usize> {
+    /// Returns the new shows with their ids.
+    async fn publish(&self, shows: Vec<Show>) -> anyhow::Result<Vec<(String, Show)>> {
         let (mut shows, mut published) = (shows.into_iter().peekable(), Vec::new());
         while shows.peek().is_some() {
             let some = shows.by_ref().take(SHOWS_AT_ONCE).collect();
             published.extend(shows::publish(&self.staff, &self.venue, some).await?);
         }
-        for (id, show) in &published {
-            if !self.visitors.is_empty() && !show.is_draft && show.starts_at < sold_until {
+        Ok(published)
+    }
+
+    async fn sell(&self, shows: &[(String, Show)]) -> anyhow::Result<()> {
+        for (id, show) in shows {
+            if !self.visitors.is_empty() && !show.is_draft {
                 sales::sell(&self.staff, &self.visitors, &self.venue, id, show).await?;
             }
         }
-        Ok(published.len())
+        Ok(())
     }
 }
 

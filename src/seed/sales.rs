@@ -40,7 +40,11 @@ pub async fn sell(staff: &Api, visitors: &[Api], venue: &Venue, id: &str, show: 
 }
 
 async fn buy(api: &Api, show: &str, order: Value, payment: &Value) -> anyhow::Result<()> {
-    let reservation = id_of(&api.post(&format!("/v1/shows/{show}/reservations"), &order).await?)?;
+    let reservation = match api.post(&format!("/v1/shows/{show}/reservations"), &order).await {
+        // The platform is open already, so a user may have been faster.
+        Err(failure) if failure.code() == "seats-unavailable" => return Ok(()),
+        reserved => id_of(&reserved?)?,
+    };
     api.post(&format!("/v1/reservations/{reservation}/payments"), payment).await?;
     Ok(())
 }

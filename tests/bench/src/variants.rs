@@ -32,7 +32,11 @@ pub async fn in_turns<const N: usize>(
             };
             let (_folder, platform) = start_with(options, progress).await?;
             let run = platform.run();
-            let outcome = stop_after(platform, measure(at, &run)).await?;
+            let measured = async {
+                platform.complete_demo().await?;
+                measure(at, &run).await
+            };
+            let outcome = stop_after(platform.clone(), measured).await?;
             anyhow::ensure!(!outcome.sold_out, "the seats sold out; measure for fewer seconds");
             outcomes[at].push(outcome);
         }
