@@ -2,7 +2,7 @@
 
 use common::BootTime;
 
-/// Milliseconds on a clock that continues while the machine sleeps (R15).
+/// Milliseconds on a clock that continues while the machine sleeps (R12).
 pub fn boot_ms() -> u64 {
     let since = BootTime::now().since(BootTime::default());
     u64::try_from(since.as_millis()).unwrap_or(u64::MAX)

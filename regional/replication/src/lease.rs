@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::quorum::{is_majority, majority_reached};
 
 /// When each replica last replied to this leader, measured from the *sending* of the request, on the leader's
-/// own clock, which keeps running while the machine sleeps (R15). The lease only decides how reads are
+/// own clock, which keeps running while the machine sleeps (R12). The lease only decides how reads are
 /// answered; no write depends on it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Lease<R: Ord>(BTreeMap<R, u64>);

@@ -1,6 +1,6 @@
 //! The replication protocol of one show as pure state machines: the rules of a replica ([`replica`]), an
 //! attempt to lead ([`Leader`]), and the recovery of a store that lost its tail ([`Recovery`]).
-//! `docs/internals/protocol.md` is the specification; each check here cites the number (R1 to R15) or the name
+//! `docs/internals/protocol.md` is the specification; each check here cites the number (R1 to R12) or the name
 //! ([`Rule`]) of its rule.
 //!
 //! Invariant: no I/O, no clock, no randomness, no async code (a test reads the source files and checks this).

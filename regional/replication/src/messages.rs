@@ -27,7 +27,7 @@ pub struct Append<K: Kind> {
     pub prev: Mark<K>,
     pub entries: Vec<Entry<K>>,
     pub committed: u64,
-    /// The sender's clock at sending, in milliseconds. The reply repeats it unchanged, for the read lease (R15).
+    /// The sender's clock at sending, in milliseconds. The reply repeats it unchanged, for the read lease (R12).
     pub sent: u64,
 }
 

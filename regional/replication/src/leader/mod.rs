@@ -167,7 +167,7 @@ impl<K: Kind> Leader<K> {
 
     /// Begins to lead with `led`, an entry of this ballot. When it commits, all entries before it commit too.
     ///
-    /// `now` is the process's own clock in milliseconds, which keeps running while the machine sleeps (R15).
+    /// `now` is the process's own clock in milliseconds, which keeps running while the machine sleeps (R12).
     /// It only decides when to repeat messages and how reads are answered.
     pub fn begin(&mut self, led: K::Payload, now: u64) -> Vec<Effect<K>> {
         let Phase::Chosen { last, committed } = &self.phase else { return Vec::new() };

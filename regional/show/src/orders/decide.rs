@@ -178,7 +178,7 @@ pub(super) fn numbers(lines: &[Line]) -> Vec<u32> {
 }
 
 /// The extra time for a reservation that expired while no process led the show, counted from the start of the
-/// new leader: its customer could not pay in the meantime. (R12)
+/// new leader: its customer could not pay in the meantime. (R11)
 const GRACE: SignedDuration = SignedDuration::from_secs(60);
 
 /// The events for reservations whose deadline has passed. A reservation with a pending payment has no deadline.
