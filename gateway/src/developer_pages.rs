@@ -59,8 +59,27 @@ fn respond(page: String) -> Response {
 
 fn page(title: &str, markdown: &str) -> String {
     let mut body = String::new();
-    pulldown_cmark::html::push_html(&mut body, without_repository_links(markdown));
+    pulldown_cmark::html::push_html(&mut body, with_anchors(without_repository_links(markdown)));
     TEMPLATE.replace("{title}", title).replace("{body}", &body)
+}
+
+/// Gives each heading the id by which the manual links to it, such as `live-seat-maps`.
+fn with_anchors<'a>(events: impl Iterator<Item = Event<'a>>) -> impl Iterator<Item = Event<'a>> {
+    let mut events: Vec<Event<'a>> = events.collect();
+    let mut title = String::new();
+    // Backwards, because a heading's text follows its start.
+    for event in events.iter_mut().rev() {
+        match event {
+            Event::End(TagEnd::Heading(_)) => title.clear(),
+            Event::Text(text) | Event::Code(text) => title.insert_str(0, text),
+            Event::Start(Tag::Heading { id, .. }) => {
+                title.retain(|c| c.is_alphanumeric() || " -_".contains(c));
+                *id = Some(title.to_lowercase().replace(' ', "-").into());
+            }
+            _ => {}
+        }
+    }
+    events.into_iter()
 }
 
 /// The events of the text. Links to other files of the repository would lead nowhere here, so only their text remains.
@@ -79,6 +98,12 @@ fn without_repository_links(markdown: &str) -> impl Iterator<Item = Event<'_>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_link_to_a_heading_finds_it() {
+        let page = page("A title", "Before.\n\n## Retries, and `ETag`\n\nAfter.");
+        assert!(page.contains(r#"<h2 id="retries-and-etag">"#), "{page}");
+    }
 
     #[test]
     fn only_links_that_lead_somewhere_remain() {
