@@ -106,10 +106,10 @@ pub fn from_table<C: Config>(table: &impl Serialize) -> Result<C, ConfigErrors> 
 }
 
 fn extract<C: Config>(figment: &Figment) -> Result<Loaded<C>, ConfigErrors> {
-    let loaded: Loaded<C> = figment
-        .extract()
-        // Figment's own message may quote the value, which may be a secret.
-        .map_err(|errors| ConfigErrors(errors.into_iter().map(|e| describe(&e)).collect()))?;
+    // Figment's own message may quote the value, which may be a secret.
+    let invalid = |errors: figment::Error| ConfigErrors(errors.into_iter().map(|e| describe(&e)).collect());
+    // `Figment::extract` would compile each table of settings for several deserializers, for features that we do not use.
+    let loaded: Loaded<C> = figment.find_value("").map_err(invalid)?.deserialize().map_err(invalid)?;
     let mut problems = loaded.config.problems();
     if problems.is_empty() {
         return Ok(loaded);

@@ -20,6 +20,7 @@ pub mod https;
 pub mod language;
 pub mod loopback;
 pub mod metrics;
+mod opaque;
 pub mod ops;
 pub mod outbox;
 pub mod person_fields;
@@ -39,6 +40,7 @@ pub mod tls;
 pub mod webhook_signature;
 
 pub use boottime::BootTime;
+pub use opaque::Opaque;
 pub use types::ids::*;
 pub use types::{Amount, Currency, FieldError, Money, Problem, ProblemCode, RegionName};
 pub use types::{clock, ids, money, places, problem, problem_codes, region, text, version};

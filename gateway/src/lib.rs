@@ -50,6 +50,7 @@ use common::ProblemCode;
 use common::http::Edge;
 use common::ops::Health;
 use common::problem_codes::Catalogue;
+use futures::future::BoxFuture;
 use tokio_util::sync::CancellationToken;
 
 pub use app::Gateway;
@@ -75,47 +76,53 @@ pub fn problem_codes() -> Vec<ProblemCode> {
 
 /// Runs the gateway until `stop`, then finishes the requests under way. `codes` are the error codes of all services,
 /// which the gateway documents.
-pub async fn run(config: Config, codes: Catalogue, stop: CancellationToken) -> anyhow::Result<()> {
-    config.otlp.start("gateway", config.region.as_str())?;
-    let health = Health::default();
-    let registry_dependency = health.needs("registry");
-    let feed_dependency = health.needs("feed");
-    let ops_listen: SocketAddr = config.ops_listen.parse().context("`ops_listen` is not an address")?;
+pub fn run(
+    config: Config,
+    codes: Catalogue,
+    stop: CancellationToken,
+) -> BoxFuture<'static, anyhow::Result<()>> {
+    Box::pin(async move {
+        config.otlp.start("gateway", config.region.as_str())?;
+        let health = Health::default();
+        let registry_dependency = health.needs("registry");
+        let feed_dependency = health.needs("feed");
+        let ops_listen: SocketAddr = config.ops_listen.parse().context("`ops_listen` is not an address")?;
 
-    let serving = async {
-        // Before the tasks start, because they make `/readyz` report that the process is ready.
-        let listener = common::http::bind(&config.listen).await?;
-        let tls = config.peer_tls.load()?;
-        let edge = Edge::new("gateway", Some(&config.region))?;
-        let metrics = Metrics::register(prometheus::default_registry())?;
-        let ownership =
-            Ownership::follow(&config.registry_urls, Some(config.region.clone()), &tls, stop.clone())?;
-        let app = Gateway::new(&config, ownership.clone(), metrics.clone(), codes)?;
-        background::start(&app, &stop);
-        tokio::spawn(async move {
-            ownership.synced().await;
-            registry_dependency.up();
-        });
-        let feed = feed_dependency.clone();
-        tokio::spawn(async move {
-            tokio::time::sleep(MAX_FEED_WAIT).await;
-            feed.up();
-        });
-        let follower = AuthorityFollower::new(app.authority.clone(), feed_dependency, metrics.clone());
-        let urls = common::config::one_or_list(&config.global_grpc_url, &config.global_grpc_urls);
-        let channel = tls.channel_to_any(&urls, common::tls::names::GLOBAL)?;
-        let name = format!("gateway/{}", config.region);
-        tokio::spawn(common::feed::follow(
-            channel,
-            name,
-            common::feed::Wanted::default(),
-            follower,
-            stop.clone(),
-        ));
+        let serving = async {
+            // Before the tasks start, because they make `/readyz` report that the process is ready.
+            let listener = common::http::bind(&config.listen).await?;
+            let tls = config.peer_tls.load()?;
+            let edge = Edge::new("gateway", Some(&config.region))?;
+            let metrics = Metrics::register(prometheus::default_registry())?;
+            let ownership =
+                Ownership::follow(&config.registry_urls, Some(config.region.clone()), &tls, stop.clone())?;
+            let app = Gateway::new(&config, ownership.clone(), metrics.clone(), codes)?;
+            background::start(&app, &stop);
+            tokio::spawn(async move {
+                ownership.synced().await;
+                registry_dependency.up();
+            });
+            let feed = feed_dependency.clone();
+            tokio::spawn(async move {
+                tokio::time::sleep(MAX_FEED_WAIT).await;
+                feed.up();
+            });
+            let follower = AuthorityFollower::new(app.authority.clone(), feed_dependency, metrics.clone());
+            let urls = common::config::one_or_list(&config.global_grpc_url, &config.global_grpc_urls);
+            let channel = tls.channel_to_any(&urls, common::tls::names::GLOBAL)?;
+            let name = format!("gateway/{}", config.region);
+            tokio::spawn(common::feed::follow(
+                channel,
+                name,
+                common::feed::Wanted::default(),
+                follower,
+                stop.clone(),
+            ));
 
-        tracing::info!(listen = config.listen, region = %config.region, "the gateway is listening");
-        let api = PublicApi::new(app.clone(), edge, &config)?;
-        server::serve(listener, api, &app, &config, stop.clone(), DRAIN_TIME).await
-    };
-    common::ops::serve_during(ops_listen, "gateway", health, stop.clone(), serving).await
+            tracing::info!(listen = config.listen, region = %config.region, "the gateway is listening");
+            let api = PublicApi::new(app.clone(), edge, &config)?;
+            server::serve(listener, api, &app, &config, stop.clone(), DRAIN_TIME).await
+        };
+        common::ops::serve_during(ops_listen, "gateway", health, stop.clone(), serving).await
+    })
 }

@@ -3,11 +3,13 @@
 use std::ops::Deref;
 use std::sync::Arc;
 
+use common::Opaque;
 use common::authz::Authority;
 use common::personal::MonthKeys;
 use common::seal::SealingKey;
 use common::tasks::Wake;
 use deadpool_postgres::{Object, Pool};
+use futures::future::BoxFuture;
 
 use crate::config::Config;
 use crate::db;
@@ -39,7 +41,7 @@ pub struct Inner {
 }
 
 #[derive(Clone)]
-pub struct App(Arc<Inner>);
+pub struct App(Opaque<Inner>);
 
 impl Deref for App {
     type Target = Inner;
@@ -56,7 +58,7 @@ impl App {
         // A separate pool: handlers wait for the feed while they may hold connections, so the feed must not
         // need one of theirs.
         let (feed_pool, poll_pool) = (db::pool(&config, for_feed - 1)?, db::pool(&config, 1)?);
-        Ok(Self(Arc::new(Inner {
+        Ok(Self(Opaque::new(Inner {
             authority: Authority::new(config.issuer.clone()),
             keys: Arc::new(KeyRing::new(sealing.clone())),
             feed: Feed::new(feed_pool, poll_pool, sealing.clone()),
@@ -77,7 +79,7 @@ impl App {
         language::texts([language, Some(self.config.mail.language.as_str())])
     }
 
-    pub async fn db(&self) -> Result<Object> {
-        Ok(self.pool.get().await?)
+    pub fn db(&self) -> BoxFuture<'_, Result<Object>> {
+        Box::pin(async move { Ok(self.pool.get().await?) })
     }
 }

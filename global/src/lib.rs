@@ -55,6 +55,7 @@ use common::proto::notices::gifts_server::GiftsServer;
 use common::proto::notices::guests_server::GuestsServer;
 use common::proto::notices::notices_server::NoticesServer;
 use common::seal::SealingKey;
+use futures::future::BoxFuture;
 use tokio_stream::StreamExt;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
@@ -79,12 +80,15 @@ use crate::database_contact::DatabaseContact;
 const DRAIN: Duration = Duration::from_secs(10);
 
 /// Runs the service until `stop` is cancelled; fails when the service cannot start.
-pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> {
-    config.otlp.start("global", "global")?;
-    let health = Health::default();
-    let needs = ["postgres", "schema", "authority"].map(|name| health.needs(name));
-    let ops_listen = Config::address(&config.ops_listen)?;
-    common::ops::serve_during(ops_listen, "global", health, stop.clone(), serve(config, needs, stop)).await
+pub fn run(config: Config, stop: CancellationToken) -> BoxFuture<'static, anyhow::Result<()>> {
+    Box::pin(async move {
+        config.otlp.start("global", "global")?;
+        let health = Health::default();
+        let needs = ["postgres", "schema", "authority"].map(|name| health.needs(name));
+        let ops_listen = Config::address(&config.ops_listen)?;
+        common::ops::serve_during(ops_listen, "global", health, stop.clone(), serve(config, needs, stop))
+            .await
+    })
 }
 
 async fn serve(config: Config, needs: [Dependency; 3], stop: CancellationToken) -> anyhow::Result<()> {

@@ -7,9 +7,9 @@ use axum::routing::get;
 use common::authz::Permission::{self, EitherRoleInBody, Public, Role, RoleInBody, SignedIn};
 use common::authz::{Authority, Permissions};
 use common::http::guarded;
+use common::routes;
 use utoipa::openapi::OpenApi;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 use crate::accounts::{
     api_keys, auth, consents, email, first_admin, guests, me, own_data, password, phone, recover,

@@ -11,6 +11,7 @@ use common::proto::registry::raft_peer_server::RaftPeerServer;
 use common::proto::registry::registry_server::RegistryServer;
 use common::tls::Connection;
 use futures::Stream;
+use futures::future::BoxFuture;
 use tokio::time::{MissedTickBehavior, interval, timeout};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::AbortOnDropHandle;
@@ -37,82 +38,84 @@ const DRAIN_DEADLINE: Duration = Duration::from_secs(3);
 /// # Errors
 /// If the configuration is invalid, the voter cannot start, or raft or a server fails. The process should
 /// then be restarted.
-pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> {
-    let problems = config.problems();
-    if !problems.is_empty() {
-        return Err(common::config::ConfigErrors(problems).into());
-    }
-    let health = Health::default();
-    let store = health.needs("store");
-    let leader = health.needs("leader");
-    let vote = health.needs("vote");
-    let ops = common::ops::serve(config.ops_listen.parse()?, "raft", health, stop.clone());
-    let ops = AbortOnDropHandle::new(tokio::spawn(ops));
-
-    let metrics = Metrics::new()?;
-    metrics.register(prometheus::default_registry());
-    metrics::export_disk_space(prometheus::default_registry(), &config.data_dir)?;
-    let (bootstrap, moves) = (config.bootstrap, config.moves.clone());
-    let election_timeout = Duration::from_millis(config.election_slice_ms().1);
-    let longest_lease = Duration::from_millis(config.election_max_ms);
-    let replace_after = Duration::from_millis(config.replace_disk_after_ms);
-    let listen = config.listen.parse().context("`listen`")?;
-    let incoming = TcpIncoming::bind(listen)
-        .map_err(|e| anyhow::anyhow!("cannot listen on {listen}: {e}"))?
-        .with_nodelay(Some(true));
-    let tls = config.peer_tls.load().context("`peer_tls`")?;
-    let incoming = tls.incoming(incoming);
-    let access = Arc::new(AccessControl::new(tls.clone(), metrics.callers_refused.clone()));
-    let node = Arc::new(Node::start(config, tls, metrics.clone()).await.context("cannot start raft")?);
-    store.up();
-
-    let bootstrapping = AbortOnDropHandle::new(tokio::spawn({
-        let node = Arc::clone(&node);
-        async move {
-            if bootstrap {
-                node.found().await;
-            }
+pub fn run(config: Config, stop: CancellationToken) -> BoxFuture<'static, anyhow::Result<()>> {
+    Box::pin(async move {
+        let problems = config.problems();
+        if !problems.is_empty() {
+            return Err(common::config::ConfigErrors(problems).into());
         }
-    }));
+        let health = Health::default();
+        let store = health.needs("store");
+        let leader = health.needs("leader");
+        let vote = health.needs("vote");
+        let ops = common::ops::serve(config.ops_listen.parse()?, "raft", health, stop.clone());
+        let ops = AbortOnDropHandle::new(tokio::spawn(ops));
 
-    let connections = AbortOnDropHandle::new(tokio::spawn({
-        let node = Arc::clone(&node);
-        async move { node.network().keep_connected(node.id()).await }
-    }));
+        let metrics = Metrics::new()?;
+        metrics.register(prometheus::default_registry());
+        metrics::export_disk_space(prometheus::default_registry(), &config.data_dir)?;
+        let (bootstrap, moves) = (config.bootstrap, config.moves.clone());
+        let election_timeout = Duration::from_millis(config.election_slice_ms().1);
+        let longest_lease = Duration::from_millis(config.election_max_ms);
+        let replace_after = Duration::from_millis(config.replace_disk_after_ms);
+        let listen = config.listen.parse().context("`listen`")?;
+        let incoming = TcpIncoming::bind(listen)
+            .map_err(|e| anyhow::anyhow!("cannot listen on {listen}: {e}"))?
+            .with_nodelay(Some(true));
+        let tls = config.peer_tls.load().context("`peer_tls`")?;
+        let incoming = tls.incoming(incoming);
+        let access = Arc::new(AccessControl::new(tls.clone(), metrics.callers_refused.clone()));
+        let node = Arc::new(Node::start(config, tls, metrics.clone()).await.context("cannot start raft")?);
+        store.up();
 
-    let replacing = Arc::clone(&node).replace_lost_disks(replace_after, stop.clone());
-    let replacing = AbortOnDropHandle::new(tokio::spawn(replacing));
+        let bootstrapping = AbortOnDropHandle::new(tokio::spawn({
+            let node = Arc::clone(&node);
+            async move {
+                if bootstrap {
+                    node.found().await;
+                }
+            }
+        }));
 
-    // Stops the server and its streams, when the process is stopped or the voter fails.
-    let server_stop = stop.child_token();
-    let mut server = AbortOnDropHandle::new(tokio::spawn(serve(
-        Arc::clone(&node),
-        access,
-        metrics.clone(),
-        incoming,
-        server_stop.clone(),
-    )));
-    let has_others = !common::solo::is_on();
-    let ended = tokio::select! {
-        // Polled in order, with the stop first: it ends the server too, which must not be reported as a
-        // failure.
-        biased;
-        () = stop.cancelled() => Ok(()),
-        ended = &mut server => Err(failure_of("the gRPC server", ended)),
-        ended = ops => Err(failure_of("the operations port", ended)),
-        error = monitor(&node, &metrics, &leader, &vote) => Err(error),
-        never = supervisor::run(Arc::clone(&node), moves, metrics.clone()) => match never {},
-        never = elections::run(Arc::clone(&node), election_timeout) => match never {},
-        never = elections::replace_exited_leaders(Arc::clone(&node), longest_lease), if has_others => match never {},
-        never = probes::run(Arc::clone(&node)), if has_others => match never {},
-    };
-    drop((bootstrapping, connections, replacing));
-    server_stop.cancel();
-    if !server.is_finished() && timeout(DRAIN_DEADLINE, server).await.is_err() {
-        tracing::warn!("some calls did not complete in time");
-    }
-    node.shutdown().await;
-    ended
+        let connections = AbortOnDropHandle::new(tokio::spawn({
+            let node = Arc::clone(&node);
+            async move { node.network().keep_connected(node.id()).await }
+        }));
+
+        let replacing = Arc::clone(&node).replace_lost_disks(replace_after, stop.clone());
+        let replacing = AbortOnDropHandle::new(tokio::spawn(replacing));
+
+        // Stops the server and its streams, when the process is stopped or the voter fails.
+        let server_stop = stop.child_token();
+        let mut server = AbortOnDropHandle::new(tokio::spawn(serve(
+            Arc::clone(&node),
+            access,
+            metrics.clone(),
+            incoming,
+            server_stop.clone(),
+        )));
+        let has_others = !common::solo::is_on();
+        let ended = tokio::select! {
+            // Polled in order, with the stop first: it ends the server too, which must not be reported as a
+            // failure.
+            biased;
+            () = stop.cancelled() => Ok(()),
+            ended = &mut server => Err(failure_of("the gRPC server", ended)),
+            ended = ops => Err(failure_of("the operations port", ended)),
+            error = monitor(&node, &metrics, &leader, &vote) => Err(error),
+            never = supervisor::run(Arc::clone(&node), moves, metrics.clone()) => match never {},
+            never = elections::run(Arc::clone(&node), election_timeout) => match never {},
+            never = elections::replace_exited_leaders(Arc::clone(&node), longest_lease), if has_others => match never {},
+            never = probes::run(Arc::clone(&node)), if has_others => match never {},
+        };
+        drop((bootstrapping, connections, replacing));
+        server_stop.cancel();
+        if !server.is_finished() && timeout(DRAIN_DEADLINE, server).await.is_err() {
+            tracing::warn!("some calls did not complete in time");
+        }
+        node.shutdown().await;
+        ended
+    })
 }
 
 fn failure_of(what: &str, ended: Result<anyhow::Result<()>, tokio::task::JoinError>) -> anyhow::Error {

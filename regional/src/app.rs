@@ -6,6 +6,7 @@ use std::collections::HashMap;
 use std::ops::Deref;
 use std::sync::Arc;
 
+use common::Opaque;
 use common::authz::Authority;
 use common::personal::MonthKeys;
 use common::tasks::Wake;
@@ -27,7 +28,7 @@ use crate::projection_queue::ProjectionQueue;
 use crate::providers::Provider;
 
 #[derive(Clone)]
-pub struct App(Arc<Inner>);
+pub struct App(Opaque<Inner>);
 
 pub struct Inner {
     pub config: Config,
@@ -146,7 +147,7 @@ impl App {
             deps;
         let contacts = Contacts::new(month_keys.clone(), global.clone());
         let origins = Origins::new(config.master_key.reveal());
-        Self(Arc::new(Inner {
+        Self(Opaque::new(Inner {
             pool: engine.pool.clone(),
             registry: engine.registry.clone(),
             view: engine.view.clone(),
@@ -201,8 +202,8 @@ impl App {
     }
 
     /// A connection from the pool, or 503. Nothing has been changed then.
-    pub async fn db(&self) -> Result<Object, Problem> {
-        self.pool.get().await.map_err(crate::outage::unreachable)
+    pub fn db(&self) -> BoxFuture<'_, Result<Object, Problem>> {
+        Box::pin(async move { self.pool.get().await.map_err(crate::outage::unreachable) })
     }
 
     pub fn region(&self) -> &RegionName {

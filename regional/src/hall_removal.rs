@@ -4,11 +4,11 @@ use axum::extract::State;
 use common::authz::{Authorized, Permission};
 use common::http::Path;
 use common::problem::ProblemDetails;
+use common::routes;
 use common::{CinemaId, HallId, Problem, ProblemCode, ShowId};
 use http::StatusCode;
 use jiff::SignedDuration;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 use crate::app::App;
 use crate::commands::RequestOrigin;

@@ -9,12 +9,12 @@ use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use common::authz::{Authorized, Permission};
 use common::http::{Json, Page, Paging, Query};
+use common::routes;
 use common::{Problem, ReservationId};
 use http::header;
 use serde::Serialize;
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 use uuid::Uuid;
 
 use crate::app::App;

@@ -7,6 +7,7 @@ use std::sync::RwLock;
 use casbin::{CoreApi, DefaultModel, Enforcer, MemoryAdapter, MgmtApi};
 use serde::{Deserialize, Serialize};
 
+use crate::Opaque;
 use crate::RegionName;
 
 /// RBAC with regions as domains: a rule applies in one region or, with `*`, in all; `g` makes one role
@@ -80,7 +81,7 @@ const MAX_DECISIONS: usize = 100_000;
 /// One version of the policy. Its cache starts empty, so no decision outlives its version.
 pub struct Policy {
     version: i64,
-    enforcer: Enforcer,
+    enforcer: Opaque<Enforcer>,
     cache: RwLock<DecisionCache>,
 }
 
@@ -103,7 +104,7 @@ impl Policy {
         );
         enforcer.add_policies(rules).await?;
         enforcer.add_grouping_policies(roles).await?;
-        Ok(Self { version, enforcer, cache: RwLock::default() })
+        Ok(Self { version, enforcer: Opaque::new(enforcer), cache: RwLock::default() })
     }
 
     pub fn version(&self) -> i64 {

@@ -10,6 +10,7 @@ mod limits;
 mod oauth;
 pub(crate) mod problems;
 mod request_body;
+mod routes;
 mod server;
 
 pub use api::{documented, guarded, problem};
@@ -23,6 +24,7 @@ pub use extract::{
     reject_invalid_fields,
 };
 pub use fast_path::FastPath;
+pub use routes::{ErasedHandler, method_router};
 pub use server::{Port, accept, bind, serve, serve_with_fast_path};
 
 /// `{"items": [...], "next_cursor": "…" or null}`

@@ -31,6 +31,7 @@ use common::proto::registry::registry_client::RegistryClient as GrpcClient;
 use common::timeouts::AdaptiveTimeout;
 use common::tls::Tls;
 use common::{RegionName, ShowId};
+use futures::future::BoxFuture;
 use tokio::time::{Instant, sleep, timeout};
 use tokio_util::sync::CancellationToken;
 use tonic::transport::Channel;
@@ -138,35 +139,43 @@ impl RegistryClient {
     }
 
     /// Registers a show with `home` as its first owner. A repeated call returns the present record.
-    pub async fn create_show(&self, id: ShowId, home: &RegionName) -> Result<ShowRecord, RegistryError> {
-        let request = proto::CreateShowRequest {
-            show_id: id.to_string(),
-            home: home.to_string(),
-            replicas: Vec::new(),
-        };
-        let reply = self
-            .call(|mut voter| {
-                let request = request.clone();
-                async move { voter.create_show(request).await }
-            })
-            .await;
-        to_record(reply.map_err(CallError::into_error)?)
+    pub fn create_show<'a>(
+        &'a self,
+        id: ShowId,
+        home: &'a RegionName,
+    ) -> BoxFuture<'a, Result<ShowRecord, RegistryError>> {
+        Box::pin(async move {
+            let request = proto::CreateShowRequest {
+                show_id: id.to_string(),
+                home: home.to_string(),
+                replicas: Vec::new(),
+            };
+            let reply = self
+                .call(|mut voter| {
+                    let request = request.clone();
+                    async move { voter.create_show(request).await }
+                })
+                .await;
+            to_record(reply.map_err(CallError::into_error)?)
+        })
     }
 
     /// A linearizable read: the record is never older than the call.
-    pub async fn get_show(&self, id: ShowId) -> Result<Option<ShowRecord>, RegistryError> {
-        let request = proto::GetShowRequest { show_id: id.to_string() };
-        let reply = self
-            .call(|mut voter| {
-                let request = request.clone();
-                async move { voter.get_show(request).await }
-            })
-            .await;
-        match reply {
-            Ok(show) => to_record(show).map(Some),
-            Err(CallError::Status(status)) if status.code() == Code::NotFound => Ok(None),
-            Err(failed) => Err(failed.into_error()),
-        }
+    pub fn get_show(&self, id: ShowId) -> BoxFuture<'_, Result<Option<ShowRecord>, RegistryError>> {
+        Box::pin(async move {
+            let request = proto::GetShowRequest { show_id: id.to_string() };
+            let reply = self
+                .call(|mut voter| {
+                    let request = request.clone();
+                    async move { voter.get_show(request).await }
+                })
+                .await;
+            match reply {
+                Ok(show) => to_record(show).map(Some),
+                Err(CallError::Status(status)) if status.code() == Code::NotFound => Ok(None),
+                Err(failed) => Err(failed.into_error()),
+            }
+        })
     }
 
     /// The status of the raft group, from any voter.

@@ -8,6 +8,7 @@ use std::sync::{Arc, Mutex};
 use bytes::Bytes;
 use common::RegionName;
 use common::tls::{Tls, names};
+use futures::future::BoxFuture;
 use tonic::transport::Channel;
 use tonic::{Request, Response, Status};
 
@@ -52,9 +53,16 @@ impl Client {
     }
 
     /// Calls the process of `region` with this replication URL. After an error the outcome is unknown.
-    pub async fn send(&self, region: &RegionName, url: &str, body: Bytes) -> anyhow::Result<Bytes> {
-        let mut client = ForwardingClient::new(self.channel(region, url)?);
-        Ok(client.forward(Forwarded { body }).await?.into_inner().body)
+    pub fn send<'a>(
+        &'a self,
+        region: &'a RegionName,
+        url: &'a str,
+        body: Bytes,
+    ) -> BoxFuture<'a, anyhow::Result<Bytes>> {
+        Box::pin(async move {
+            let mut client = ForwardingClient::new(self.channel(region, url)?);
+            Ok(client.forward(Forwarded { body }).await?.into_inner().body)
+        })
     }
 
     fn channel(&self, region: &RegionName, url: &str) -> anyhow::Result<Channel> {

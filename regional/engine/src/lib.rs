@@ -28,6 +28,7 @@ pub mod testing;
 use std::ops::Deref;
 use std::sync::Arc;
 
+use common::Opaque;
 use common::region::KnownRegions;
 use common::tls::Tls;
 use common::{RegionName, ShowId};
@@ -75,7 +76,7 @@ pub struct Deps {
 
 /// The shows that one process leads, copies and replicates. Cheap to clone.
 #[derive(Clone)]
-pub struct Engine(Arc<Inner>);
+pub struct Engine(Opaque<Inner>);
 
 pub struct Inner {
     pub region: RegionName,
@@ -172,7 +173,7 @@ impl Engine {
         });
         let known = view.clone();
         let regions: KnownRegions = Arc::new(move || known.region_names(&regions));
-        Self(Arc::new(Inner {
+        Self(Opaque::new(Inner {
             forwarding: forwarding::Client::new(tls.clone()),
             region,
             regions,

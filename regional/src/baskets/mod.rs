@@ -18,8 +18,8 @@ mod tests;
 mod view;
 
 use common::authz::Permission;
+use common::routes;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 pub use self::calls::problem;
 pub use self::day::{Day, Selection};

@@ -6,9 +6,9 @@ mod store;
 
 use common::authz::Permission;
 use common::brand::Brand;
+use common::routes;
 use common::{CinemaId, Problem};
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 pub use self::store::{logo, put};
 use crate::app::App;

@@ -12,8 +12,8 @@ mod store;
 mod tests;
 
 use common::authz::Permission;
+use common::routes;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 pub use self::hall_settings::HallSettings;
 pub use self::http::created_at;

@@ -14,9 +14,9 @@ mod sessions;
 mod tests;
 
 use common::authz::Permission;
+use common::routes;
 use common::{CinemaId, CompanyId, Problem, UserId};
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 pub use self::access::Enrolled;
 use crate::app::App;

@@ -12,8 +12,8 @@ mod tests;
 mod view;
 
 use common::authz::Permission;
+use common::routes;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 use crate::app::App;
 use crate::feature::Feature;

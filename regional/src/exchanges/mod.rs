@@ -6,9 +6,9 @@ mod tests;
 mod transfer;
 
 use common::authz::Permission;
+use common::routes;
 use show::exchange::{PutBack, Take};
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 use self::http::StartExchange;
 pub use self::transfer::OldTickets;

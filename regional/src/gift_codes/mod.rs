@@ -21,8 +21,8 @@ mod tests;
 mod view;
 
 use common::authz::Permission;
+use common::routes;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 pub use self::calls::{BookCall, codes, open as open_book};
 pub use self::code::Code;

@@ -9,8 +9,8 @@ mod view;
 mod work;
 
 use common::authz::Permission;
+use common::routes;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 pub use self::view::{GiftOrderView, view};
 pub use self::work::reconcile;

@@ -13,8 +13,8 @@ mod sender;
 mod tests;
 
 use common::authz::Permission;
+use common::routes;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 pub use self::of_account::act_for_guest;
 use crate::app::App;

@@ -12,8 +12,8 @@ mod store;
 mod tests;
 
 use common::authz::Permission;
+use common::routes;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 pub use self::for_show::{HallForShow, current};
 pub use self::http::remove;

@@ -16,8 +16,8 @@ mod tickets;
 
 use axum::extract::DefaultBodyLimit;
 use common::authz::Permission;
+use common::routes;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 use crate::app::App;
 use crate::feature::Feature;

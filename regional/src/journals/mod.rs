@@ -14,6 +14,7 @@ use std::time::Duration;
 use common::{Problem, ShowId};
 use deadpool_postgres::GenericClient;
 use engine::leaders::{LeaderError, Position};
+use futures::future::BoxFuture;
 use show::records::{AuditNote, Record, Store, StoreId, StoreOutcome};
 pub use show::versions::RECORDS as VERSION;
 
@@ -48,48 +49,56 @@ pub enum Outcome {
 
 /// Returns the journal's latest revision, once the local tables have it or a later one. 0 if there is no such journal. The
 /// caller must hold no database connection.
-pub async fn catch_up(app: &App, journal: ShowId) -> Result<u64, Problem> {
-    #[cfg(any(test, feature = "testing"))]
-    WithoutRegistry::note(app, journal);
-    let revision = match forward::call(app, journal, &ReadRevision).await {
-        Ok(revision) => revision,
-        Err(LeaderError::NoShow) => return Ok(0),
-        Err(error) => return Err(unavailable(journal, error)),
-    };
-    reach(app, journal, revision.at).await.map_err(|error| unavailable(journal, format!("{error:#}")))?;
-    Ok(revision.number)
+pub fn catch_up(app: &App, journal: ShowId) -> BoxFuture<'_, Result<u64, Problem>> {
+    Box::pin(async move {
+        #[cfg(any(test, feature = "testing"))]
+        WithoutRegistry::note(app, journal);
+        let revision = match forward::call(app, journal, &ReadRevision).await {
+            Ok(revision) => revision,
+            Err(LeaderError::NoShow) => return Ok(0),
+            Err(error) => return Err(unavailable(journal, error)),
+        };
+        reach(app, journal, revision.at).await.map_err(|error| unavailable(journal, format!("{error:#}")))?;
+        Ok(revision.number)
+    })
 }
 
 /// Stores records and their audit lines if the journal is at revision `after`, and waits for the local tables. The first store
 /// creates the journal. The caller must hold no database connection.
-pub async fn store(
+pub fn store(
     app: &App,
     journal: ShowId,
     after: u64,
     records: Vec<Record>,
     lines: Vec<Line>,
-) -> Result<Outcome, Problem> {
-    app.require_version(VERSION)?;
-    let store =
-        Store { id: StoreId(rand::random()), after, records, audit: lines.into_iter().map(note).collect() };
-    store.check().map_err(|why| Problem::invalid("request", why))?;
-    if after == 0 {
-        register(app, journal).await?;
-    }
-    let (outcome, revision) = match forward::call(app, journal, &StoreRecords(store)).await {
-        Ok(reply) => reply,
-        Err(LeaderError::NoShow) => return Ok(Outcome::Conflict),
-        Err(error) => return Err(error.into()),
-    };
-    // The outcome is final, whether or not the tables have it yet.
-    if let Err(error) = reach(app, journal, revision.at).await {
-        tracing::warn!(%journal, error = %format!("{error:#}"), "the tables lack stored records");
-    }
-    match outcome {
-        StoreOutcome::Stored => Ok(Outcome::Stored),
-        StoreOutcome::Conflict => Ok(Outcome::Conflict),
-        StoreOutcome::Forgotten => Err(Problem::outcome_unknown()),
-    }
+) -> BoxFuture<'_, Result<Outcome, Problem>> {
+    Box::pin(async move {
+        app.require_version(VERSION)?;
+        let store = Store {
+            id: StoreId(rand::random()),
+            after,
+            records,
+            audit: lines.into_iter().map(note).collect(),
+        };
+        store.check().map_err(|why| Problem::invalid("request", why))?;
+        if after == 0 {
+            register(app, journal).await?;
+        }
+        let (outcome, revision) = match forward::call(app, journal, &StoreRecords(store)).await {
+            Ok(reply) => reply,
+            Err(LeaderError::NoShow) => return Ok(Outcome::Conflict),
+            Err(error) => return Err(error.into()),
+        };
+        // The outcome is final, whether or not the tables have it yet.
+        if let Err(error) = reach(app, journal, revision.at).await {
+            tracing::warn!(%journal, error = %format!("{error:#}"), "the tables lack stored records");
+        }
+        match outcome {
+            StoreOutcome::Stored => Ok(Outcome::Stored),
+            StoreOutcome::Conflict => Ok(Outcome::Conflict),
+            StoreOutcome::Forgotten => Err(Problem::outcome_unknown()),
+        }
+    })
 }
 
 /// The revision that this region's tables have. 0: none.

@@ -13,8 +13,8 @@ pub mod store;
 mod tests;
 
 use common::authz::Permission;
+use common::routes;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 pub use self::lookup::find;
 use self::poster_records::PosterRecord;

@@ -10,8 +10,8 @@ mod problems;
 mod tests;
 
 use common::authz::Permission;
+use common::routes;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 use crate::app::App;
 use crate::feature::Feature;

@@ -33,8 +33,8 @@ pub mod view;
 mod webhook;
 
 use common::authz::Permission;
+use common::routes;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 pub use self::account::takes_online;
 pub use self::card::Card;

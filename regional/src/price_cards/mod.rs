@@ -12,8 +12,8 @@ mod tests;
 mod unstated;
 
 use common::authz::Permission;
+use common::routes;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 pub use model::PriceCard;
 pub use prices::{NewPrice, check_prices};

@@ -18,8 +18,8 @@ mod step;
 mod tests;
 
 use common::authz::Permission;
+use common::routes;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 pub use self::model::{Conflict, List, MAX_ENTRIES, Outcome, Publication, ShowChange};
 pub use self::publish::{check, publish};

@@ -14,6 +14,7 @@ mod tests;
 use std::time::Duration;
 
 use common::authz::Permission;
+use common::routes;
 use common::tasks::Task;
 use common::version::READ_MODELS;
 use common::{CinemaId, Problem, ProblemCode, ShowId};
@@ -21,7 +22,6 @@ use engine::leaders::LeaderError;
 use replication::Ballot;
 use serde::{Deserialize, Serialize};
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 use uuid::Uuid;
 
 use crate::app::App;

@@ -23,12 +23,12 @@ mod takings;
 pub mod tests;
 
 use common::authz::Permission;
+use common::routes;
 use common::{Problem, ProblemCode};
 use serde::de::DeserializeOwned;
 use tokio_postgres::Row;
 use tokio_postgres::types::ToSql;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 use crate::app::App;
 use crate::feature::Feature;

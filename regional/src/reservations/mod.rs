@@ -18,8 +18,8 @@ mod tests;
 pub mod view;
 
 use common::authz::Permission;
+use common::routes;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 pub(crate) use self::counter::require_confirmed_address;
 pub(crate) use self::create::reference;

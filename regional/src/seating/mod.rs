@@ -10,8 +10,8 @@ mod tests;
 mod view;
 
 use common::authz::Permission;
+use common::routes;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 pub(crate) use self::prepare::{HallRequest, prepare_move};
 use crate::app::App;

@@ -20,6 +20,7 @@ use engine::session::caught_up::CaughtUp;
 use engine::session::guard::Guard;
 use engine::session::{Announced, Keeper};
 use engine::{Deps, Engine, compare};
+use futures::future::BoxFuture;
 use migrations::Schema;
 use raft::client::RegistryClient;
 use tokio_util::sync::CancellationToken;
@@ -35,12 +36,15 @@ use crate::{api, global_feed, metrics, providers, shows, tickets, wiring};
 const DRAIN: Duration = Duration::from_secs(10);
 
 /// Runs the service until `stop` is cancelled.
-pub async fn run(config: Config, stop: CancellationToken) -> anyhow::Result<()> {
-    config.otlp.start("regional", config.region.as_str())?;
-    let health = Health::default();
-    let needs = ["postgres", "registry", "feed", "replication", "sales"].map(|name| health.needs(name));
-    let ops_listen = config.ops_listen.parse()?;
-    common::ops::serve_during(ops_listen, "regional", health, stop.clone(), serve(config, needs, stop)).await
+pub fn run(config: Config, stop: CancellationToken) -> BoxFuture<'static, anyhow::Result<()>> {
+    Box::pin(async move {
+        config.otlp.start("regional", config.region.as_str())?;
+        let health = Health::default();
+        let needs = ["postgres", "registry", "feed", "replication", "sales"].map(|name| health.needs(name));
+        let ops_listen = config.ops_listen.parse()?;
+        common::ops::serve_during(ops_listen, "regional", health, stop.clone(), serve(config, needs, stop))
+            .await
+    })
 }
 
 /// The outer error may pass, and the inner one ends the process.

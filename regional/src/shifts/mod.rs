@@ -21,8 +21,8 @@ mod totals;
 mod used_tickets;
 
 use common::authz::Permission;
+use common::routes;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 pub use self::cash::Cash;
 pub use self::lookup::cinema_of;

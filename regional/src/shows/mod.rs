@@ -18,8 +18,8 @@ mod updater;
 pub mod view;
 
 use common::authz::Permission;
+use common::routes;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 pub(crate) use self::booking::{Occupancy, require_free};
 pub(crate) use self::booking_recovery::require_complete as require_bookings;

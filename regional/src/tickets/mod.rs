@@ -15,8 +15,8 @@ mod tests;
 mod wallets;
 
 use common::authz::Permission;
+use common::routes;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 
 pub use self::http::category;
 pub use self::keys::{TicketClaims, TicketKeys};

@@ -25,8 +25,10 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, RwLock};
 use std::time::Duration;
 
+use common::Opaque;
 use common::timeouts::AdaptiveTimeout;
 use common::{Problem, RegionName, ShowId};
+use futures::future::BoxFuture;
 use http::{HeaderMap, StatusCode};
 use jiff::Timestamp;
 use raft::client::{RegistryClient, RegistryView};
@@ -94,7 +96,7 @@ pub struct Deps {
 }
 
 #[derive(Clone)]
-pub struct ShowLeaders(Arc<Inner>);
+pub struct ShowLeaders(Opaque<Inner>);
 
 struct Inner {
     deps: Deps,
@@ -226,7 +228,7 @@ impl ShowLeaders {
     pub fn new(deps: Deps) -> Self {
         let (active, lagging_shows, replay_cache) =
             (ActiveShows::default(), Mutex::default(), ReplayCache::default());
-        Self(Arc::new(Inner {
+        Self(Opaque::new(Inner {
             deps,
             active,
             lagging_shows,
@@ -244,8 +246,8 @@ impl ShowLeaders {
     }
 
     /// The handle of a show. Obtains the leadership first if this process does not lead the show.
-    pub async fn get(&self, show: ShowId) -> Result<ShowHandle, LeaderError> {
-        self.requested(as_show(show)?, None).await?.into_show()
+    pub fn get(&self, show: ShowId) -> BoxFuture<'_, Result<ShowHandle, LeaderError>> {
+        Box::pin(async move { self.requested(as_show(show)?, None).await?.into_show() })
     }
 
     /// Leads a journal for a request. `first` is the group that creates the journal, if it is new.
@@ -295,18 +297,24 @@ impl ShowLeaders {
     }
 
     /// Creates a show, and waits until its first entry is committed. The registry must know the show already.
-    pub async fn create(&self, show: ShowId, group: CommandRecord) -> Result<ShowHandle, LeaderError> {
-        self.requested(as_show(show)?, Some(group)).await?.into_show()
+    pub fn create(
+        &self,
+        show: ShowId,
+        group: CommandRecord,
+    ) -> BoxFuture<'_, Result<ShowHandle, LeaderError>> {
+        Box::pin(async move { self.requested(as_show(show)?, Some(group)).await?.into_show() })
     }
 
     /// Sends a command to a show. Makes up to three attempts while the command certainly had no effect.
-    pub async fn execute(
+    pub fn execute(
         &self,
         show: ShowId,
         request: CommandRequest,
-    ) -> Result<(ShowHandle, CommandResult), LeaderError> {
-        let (handle, result) = self.send(as_show(show)?, request).await?;
-        Ok((handle.into_show()?, result))
+    ) -> BoxFuture<'_, Result<(ShowHandle, CommandResult), LeaderError>> {
+        Box::pin(async move {
+            let (handle, result) = self.send(as_show(show)?, request).await?;
+            Ok((handle.into_show()?, result))
+        })
     }
 
     async fn send(
@@ -471,8 +479,8 @@ impl ShowHandle {
     }
 
     /// Waits for the proof that earlier reads here returned the latest state.
-    pub async fn prove_current(&self) -> Result<(), LeaderError> {
-        Ok(self.link.lease.confirm_now().await?)
+    pub fn prove_current(&self) -> BoxFuture<'_, Result<(), LeaderError>> {
+        Box::pin(async move { Ok(self.link.lease.confirm_now().await?) })
     }
 
     /// Returns `no`, a negative result of an earlier read here, if that read returned the latest state.

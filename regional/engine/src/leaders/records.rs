@@ -1,6 +1,7 @@
 //! What the leader of a journal of records does for callers. Such a journal is led like a show.
 
 use common::ShowId;
+use futures::future::BoxFuture;
 use replication::Ballot;
 use serde::{Deserialize, Serialize};
 use show::records::{Records, Store, StoreOutcome};
@@ -39,8 +40,8 @@ impl Handle {
 
 impl ShowLeaders {
     /// The last committed entry of a journal of any kind. Obtains the leadership first.
-    pub async fn position(&self, journal: ShowId) -> Result<Position, LeaderError> {
-        Ok(self.requested(journal, None).await?.position())
+    pub fn position(&self, journal: ShowId) -> BoxFuture<'_, Result<Position, LeaderError>> {
+        Box::pin(async move { Ok(self.requested(journal, None).await?.position()) })
     }
 
     pub fn position_if_led(&self, journal: ShowId) -> Option<Position> {
@@ -56,33 +57,35 @@ impl ShowLeaders {
 
     /// Stores records, and returns the revision afterwards. The first store opens the journal, which the registry must
     /// know already.
-    pub async fn store(
+    pub fn store(
         &self,
         journal: ShowId,
         store: Store,
-    ) -> Result<(StoreOutcome, Revision), LeaderError> {
-        let (id, after) = (store.id, store.after);
-        if !journal.holds_records() {
-            return Err(LeaderError::NoShow);
-        }
-        if after == 0 {
-            let events = vec![Event::RecordsOpened { journal }];
-            let group =
-                CommandRecord { at: task::now(), by: None, key: None, trace: None, from: None, events };
-            self.requested(journal, Some(group)).await?;
-        }
-        let command = Command::Store(Box::new(store));
-        let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
-        let (handle, result) = self.send(journal, request).await?;
-        match result {
-            CommandResult::Refused { refusal: Refusal::UpgradeNotFinished, .. } => {
-                Err(LeaderError::Unavailable("the platform version is not known yet".into()))
+    ) -> BoxFuture<'_, Result<(StoreOutcome, Revision), LeaderError>> {
+        Box::pin(async move {
+            let (id, after) = (store.id, store.after);
+            if !journal.holds_records() {
+                return Err(LeaderError::NoShow);
             }
-            CommandResult::Refused { refusal, .. } => {
-                Err(LeaderError::Broken(format!("{journal}: {refusal:?}")))
+            if after == 0 {
+                let events = vec![Event::RecordsOpened { journal }];
+                let group =
+                    CommandRecord { at: task::now(), by: None, key: None, trace: None, from: None, events };
+                self.requested(journal, Some(group)).await?;
             }
-            CommandResult::Done { .. } => handle.read_records(|_| StoreOutcome::Stored),
-            CommandResult::Already => handle.read_records(|records| records.outcome(id, after)),
-        }
+            let command = Command::Store(Box::new(store));
+            let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
+            let (handle, result) = self.send(journal, request).await?;
+            match result {
+                CommandResult::Refused { refusal: Refusal::UpgradeNotFinished, .. } => {
+                    Err(LeaderError::Unavailable("the platform version is not known yet".into()))
+                }
+                CommandResult::Refused { refusal, .. } => {
+                    Err(LeaderError::Broken(format!("{journal}: {refusal:?}")))
+                }
+                CommandResult::Done { .. } => handle.read_records(|_| StoreOutcome::Stored),
+                CommandResult::Already => handle.read_records(|records| records.outcome(id, after)),
+            }
+        })
     }
 }

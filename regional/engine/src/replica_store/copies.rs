@@ -10,6 +10,7 @@ use std::sync::{Arc, Mutex, MutexGuard, RwLock};
 use std::time::Duration;
 
 use common::{RegionName, ShowId};
+use futures::future::BoxFuture;
 use http::HeaderMap;
 use raft::client::RegistryView;
 use replication::Ballot;
@@ -79,13 +80,15 @@ impl Copies {
     }
 
     /// The copy of a show that another region owns. `None`: this region is no replica of the show.
-    pub async fn of(&self, show: ShowId) -> Option<Arc<Copy>> {
-        let Deps { region, view, .. } = &self.0.deps;
-        let record = view.show(show)?;
-        if record.owner == *region || !record.replicas.contains(region) {
-            return None;
-        }
-        self.kept(show).await
+    pub fn of(&self, show: ShowId) -> BoxFuture<'_, Option<Arc<Copy>>> {
+        Box::pin(async move {
+            let Deps { region, view, .. } = &self.0.deps;
+            let record = view.show(show)?;
+            if record.owner == *region || !record.replicas.contains(region) {
+                return None;
+            }
+            self.kept(show).await
+        })
     }
 
     /// The copy of any show whose journal is in this store, including one that this region owns and cannot lead.

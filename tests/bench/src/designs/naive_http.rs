@@ -13,6 +13,7 @@ use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use common::authz::{Authority, Authorized, Permission, Permissions};
 use common::http::{Edge, Json, Path, RequiredIdempotencyKey, guarded, with_edge};
+use common::routes;
 use common::{Currency, Money, Problem, ReservationId, ShowId, UserId, clock};
 use deadpool_postgres::Pool;
 use http::{HeaderValue, StatusCode, header};
@@ -25,7 +26,6 @@ use sha2::{Digest, Sha256};
 use show::{ReservationStatus, SeatType};
 use tokio_util::sync::CancellationToken;
 use utoipa_axum::router::OpenApiRouter;
-use utoipa_axum::routes;
 use uuid::Uuid;
 
 use super::tables::EVENT;
