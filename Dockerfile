@@ -9,13 +9,13 @@ FROM rust:1.92-slim-bookworm AS build
 WORKDIR /src
 COPY . .
 COPY --from=pages /src/gateway/web/dist gateway/web/dist
-RUN cargo build --release --locked --bin marquee
+RUN cargo build --profile dist --locked -p marquee
 
 FROM debian:bookworm-slim AS program
 # The font is for tickets in Chinese, Japanese and Korean.
 RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates fonts-wqy-microhei && \
     rm -rf /var/lib/apt/lists/*
-COPY --from=build /src/target/release/marquee /usr/local/bin/marquee
+COPY --from=build /src/target/dist/marquee /usr/local/bin/marquee
 ENTRYPOINT ["/usr/local/bin/marquee"]
 
 # For compose.yaml: `marquee serve` with its private Postgres. Settings and data are in the working folder.

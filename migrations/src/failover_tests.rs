@@ -98,18 +98,16 @@ async fn a_connection_that_has_become_read_only_is_replaced() {
 
 /// Runs itself again in a network namespace of its own, whose loopback it switches off.
 #[tokio::test]
+#[ignore = "long form"]
 async fn statements_fail_when_their_packets_are_lost() {
     const INSIDE: &str = "MARQUEE_TEST_IN_OWN_NETWORK";
-    if std::env::var_os("TEST_LONG").is_none() {
-        return;
-    }
     if std::env::var_os(INSIDE).is_none() {
         if !Command::new("unshare").args(["--net", "true"]).status().is_ok_and(|status| status.success()) {
             return crate::testing::report_skipped("lost packets; a network namespace needs root");
         }
         let mut again = Command::new("unshare");
         again.arg("--net").arg(std::env::current_exe().unwrap()).env(INSIDE, "1");
-        again.args(["--exact", "failover_tests::statements_fail_when_their_packets_are_lost"]);
+        again.args(["--ignored", "--exact", "failover_tests::statements_fail_when_their_packets_are_lost"]);
         let output = again.output().unwrap();
         let printed = String::from_utf8_lossy(&output.stdout);
         return assert!(printed.contains("ok. 1 passed"), "{printed}");

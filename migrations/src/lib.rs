@@ -14,6 +14,7 @@ use common::seal::SealingKey;
 use deadpool_postgres::{
     Hook, Manager, ManagerConfig, Object, Pool, PoolConfig, RecyclingMethod, Runtime, Timeouts,
 };
+use futures::future::BoxFuture;
 use prometheus::{IntGaugeVec, Opts};
 
 use crate::connector::Connector;
@@ -83,16 +84,18 @@ impl Schema {
     ///
     /// # Errors
     /// If the server is [`Unsuitable`], a migration fails, or this program cannot run on the newer schema.
-    pub async fn migrate(self, url: &str) -> anyhow::Result<Migrated> {
-        let pool = pool(url, 1)?;
-        suitability::check(&pool, self).await?;
-        let mut client = pool.get().await?;
-        client.batch_execute(NO_TIMEOUTS).await?;
-        client.execute("SELECT pg_advisory_lock($1)", &[&LOCK]).await?;
-        let migrated = self.migrate_locked(&mut client).await;
-        // If this fails, the lock ends with the connection.
-        let _ = client.execute("SELECT pg_advisory_unlock($1)", &[&LOCK]).await;
-        migrated
+    pub fn migrate(self, url: &str) -> BoxFuture<'_, anyhow::Result<Migrated>> {
+        Box::pin(async move {
+            let pool = pool(url, 1)?;
+            suitability::check(&pool, self).await?;
+            let mut client = pool.get().await?;
+            client.batch_execute(NO_TIMEOUTS).await?;
+            client.execute("SELECT pg_advisory_lock($1)", &[&LOCK]).await?;
+            let migrated = self.migrate_locked(&mut client).await;
+            // If this fails, the lock ends with the connection.
+            let _ = client.execute("SELECT pg_advisory_unlock($1)", &[&LOCK]).await;
+            migrated
+        })
     }
 
     async fn migrate_locked(self, client: &mut Object) -> anyhow::Result<Migrated> {

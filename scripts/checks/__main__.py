@@ -1,23 +1,27 @@
-"""What `make test`, `make test-long`, `make lint` and `make check` run, and in which order."""
+"""What `make test`, `make test-all`, `make test-long`, `make lint`, `make check` and CI run, and in which order."""
 
 from __future__ import annotations
 
 import argparse
 import asyncio
+import functools
 import os
 import sys
-from collections.abc import Awaitable, Sequence
+from collections.abc import Sequence
 
 import changes
 import linters
 import suite
-from jobs import TARGET, Job, Runner, Stop
+import tiers
+from jobs import TARGET, Job, Runner, Stop, together
 
 # Only ends a job that hangs.
 LIMIT_SECS = 40 * 60
 
-TOOLS = Job("install: tools of the tests", ["scripts/test-tools"])
-LONG_TOOLS = Job(TOOLS.name, TOOLS.command, variables={"TEST_LONG": "1"})
+
+def tools(groups: Sequence[tiers.Group], *, long: bool = False) -> Job:
+    command = ["scripts/test-tools", *(group.name for group in groups)]
+    return Job("install: tools of the tests", command, variables={"TEST_LONG": "1"} if long else {})
 
 
 async def prepare(runner: Runner) -> None:
@@ -28,36 +32,44 @@ async def prepare(runner: Runner) -> None:
     )
 
 
-async def test(runner: Runner, *, lint: bool, long: bool) -> None:
-    """The platforms start as early as possible. They often wait for a timeout, and all other work fills those gaps."""
-    workspace, new_files = changes.packages(), changes.new() if lint else []
+async def test(runner: Runner, groups: Sequence[tiers.Group], *, lint: bool, long: bool = False) -> None:
+    """Runs the tests of `make test`, and those of these groups."""
+    print(tiers.describe(groups), flush=True)
+    workspace = changes.packages()
+    lints = [linter.job for linter in linters.linters(changes.new())] if lint else []
     await prepare(runner)
-    installing = asyncio.ensure_future(runner.require(LONG_TOOLS if long else TOOLS))
-    building = asyncio.ensure_future(suite.build(runner, "build: program", suite.PLATFORM_TARGETS, workspace, lint=lint))
-    await together(installing, building)
-    variables, first = suite.variables(installing.result(), long=long), building.result()
-    may_build, built = asyncio.Event(), asyncio.Event()
+    installing = asyncio.ensure_future(runner.require(tools(groups, long=long)))
+    variables = functools.cache(lambda: suite.variables(installing.result(), long=long))
 
-    async def all_other_work() -> None:
-        await may_build.wait()
-        try:
-            programs = await suite.build(runner, "build: other tests", suite.ALL_TARGETS, workspace, lint=lint, low_priority=True)
-        finally:
-            built.set()
-        jobs = suite.jobs([program for program in programs if program not in first], variables)
-        lints = [linter.job for linter in linters.linters(new_files)] if lint else []
-        await together(runner.run_all([*jobs, suite.PAGES, suite.SCRIPTS]), run_linters(runner, lints))
+    def jobs_of(program: suite.Program) -> list[Job]:
+        return [job for job in suite.jobs(program, variables()) if tiers.is_chosen(job.name, program.package.name, groups)]
 
-    # Without a core of its own, the build would end after the platforms, with one crate on one core.
-    await together(runner.run_beside(suite.jobs(first, variables), may_build, built), all_other_work())
+    async def without_rust() -> None:
+        await runner.run_all([suite.PAGES, suite.SCRIPTS])
+        # Only one job at a time can install the system's packages.
+        await installing
+        await run_linters(runner, lints)
+
+    # Clippy must see every crate.
+    unused = [f"--exclude={package}" for group in tiers.left_out(groups) for package in group.packages]
+    building = suite.build(["--workspace", *(["--lib", "--bins", "--examples"] if lint else unused)], lint=lint)
+    print("building; each test program runs as soon as it is ready", flush=True)
+    await together(suite.build_and_run(runner, building, workspace, installing, jobs_of), without_rust())
+    print(tiers.describe(groups))
+
+
+def groups_of_ci() -> list[tiers.Group]:
+    """`.ci/run` sets `BASE` to its last green commit, if it knows one."""
+    base = os.environ.get("BASE")
+    print(f"choosing groups by the changes since {base}" if base else "no green commit is known to compare with")
+    return tiers.changed_by(changes.since(base)) if base else []
 
 
 async def test_with_cargo(runner: Runner, arguments: Sequence[str]) -> None:
     await prepare(runner)
-    variables = suite.variables(await runner.require(TOOLS), long=False)
-    # Without it, a test that needs the program builds it.
+    variables = suite.variables(await runner.require(tools(tiers.GROUPS)), long=False)
     if "E2E_PROGRAM" not in os.environ:
-        del variables["E2E_PROGRAM"]
+        await runner.require(suite.PROGRAM)
     sys.stdout.flush()
     os.execvpe("cargo", ["cargo", "test", "--workspace", "--no-fail-fast", *arguments], {**os.environ, **variables})
 
@@ -79,19 +91,25 @@ async def check(runner: Runner) -> None:
     def touches(*beginnings: str) -> bool:
         return any(file.startswith(beginnings) for file in files)
 
-    async def build_and_test() -> None:
-        tools = await runner.require(TOOLS)
-        packages = changes.affected(files, workspace)
-        built = await suite.build(
-            runner, "build: tests", suite.affected_targets(workspace, packages, files), workspace, lint=False
-        )
-        programs = [program for program in built if suite.is_affected(program.package, program.source, packages, files)]
-        clippy = [linters.CLIPPY] if packages or touches("clippy.toml") else []
-        await runner.run_all([*clippy, *suite.jobs(programs, suite.variables(tools, long=False))])
+    packages = changes.edited(files, workspace) | ({"marquee"} if os.environ.get("UPDATE_SNAPSHOTS") else set())
+
+    async def check_rust() -> None:
+        # Whole platforms take minutes; like the dependents of the edited packages, they only get clippy.
+        tested = sorted(packages - suite.WHOLE)
+        # With the package `features`, every selection uses the libraries that the whole workspace has built.
+        building = suite.build([f"--package={name}" for name in ["features", *tested]], lint=False)
+        jobs = [linters.CLIPPY] if packages or touches("clippy.toml") else []
+        if tested:
+            variables = suite.variables(await runner.require(tools([])), long=False)
+            filters = {"regional": changes.regional_filters(files, workspace)}
+            for line in (await runner.require(building)).splitlines():
+                if (program := suite.built_program(line, workspace)) and program.is_test:
+                    jobs += suite.jobs(program, variables, filters.get(program.package.name, ()))
+        await runner.run_all(jobs)
 
     jobs = [linter.job for linter in linters.linters(new_files) if touches(*linter.inputs)]
     jobs += [job for job, folder in [(suite.PAGES, linters.WEB), (suite.SCRIPTS, "scripts/checks/")] if touches(folder)]
-    await together(build_and_test(), runner.run_all(jobs))
+    await together(check_rust(), runner.run_all(jobs))
 
 
 async def run_linters(runner: Runner, jobs: Sequence[Job]) -> None:
@@ -100,16 +118,9 @@ async def run_linters(runner: Runner, jobs: Sequence[Job]) -> None:
         await runner.run_all(jobs)
 
 
-async def together(*parts: Awaitable[object]) -> None:
-    """Lets every part end before it raises the first failure, so that no process is left behind."""
-    for outcome in await asyncio.gather(*parts, return_exceptions=True):
-        if isinstance(outcome, BaseException):
-            raise outcome
-
-
 async def main() -> bool:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("task", choices=["test", "test-and-lint", "test-long", "lint", "check"])
+    parser.add_argument("task", choices=["test", "test-all", "test-long", "ci", "lint", "check"])
     parser.add_argument("arguments", nargs=argparse.REMAINDER, help="makes `test` run `cargo test` with these")
     options = parser.parse_args()
     long = options.task == "test-long"
@@ -121,8 +132,11 @@ async def main() -> bool:
             await lint(runner)
         elif options.task == "check":
             await check(runner)
+        elif options.task == "ci":
+            await test(runner, groups_of_ci(), lint=True)
         else:
-            await test(runner, lint=options.task == "test-and-lint", long=long)
+            groups = tiers.named(os.environ.get("WITH", "")) if options.task == "test" else tiers.GROUPS
+            await test(runner, groups, lint=bool(os.environ.get("LINTERS")), long=long)
     except Stop as stop:
         print(f"stopped, because this failed: {stop}")
     return runner.report()

@@ -1,4 +1,4 @@
-"""Which files have changed or are new, and which packages that affects."""
+"""Which files have changed or are new, and which packages they belong to."""
 
 from __future__ import annotations
 
@@ -18,10 +18,12 @@ BEFORE_LINTERS = "50308bd"
 SHARED_INPUTS = ("Cargo.toml", "Cargo.lock", ".cargo/")
 # Files that a package reads outside its own folder.
 OTHER_INPUTS = {
-    "docs/reference/selling.md": ("show",),
+    "docs/reference/selling.md": ("show", "marquee"),
+    "docs/operating/services.md": ("marquee",),
     "docs/integrating/api.md": ("gateway",),
     "regional/pure.rs": ("show", "replication"),
-    "helm/marquee/": ("chaos",),
+    "tests/compat/journals/": ("regional",),
+    **{f"docs/reference/{page}.md": ("marquee",) for page in ("errors", "metrics", "reasons", "rights", "settings")},
 }
 # The root package's folder is the whole repository; these are its own parts.
 ROOT_PACKAGE_INPUTS = ("src/", "data/", "tests/")
@@ -33,8 +35,6 @@ class Package:
     # Relative to the repository, with a final slash; empty for the root package.
     folder: str
     dependencies: frozenset[str]
-    # The names of its test programs besides the library's, each with its source relative to the repository.
-    tests: tuple[tuple[str, str], ...] = ()
 
 
 def packages() -> list[Package]:
@@ -44,7 +44,6 @@ def packages() -> list[Package]:
             package["name"],
             relative(package["manifest_path"]).removesuffix("Cargo.toml"),
             frozenset(dependency["name"] for dependency in package["dependencies"] if "path" in dependency),
-            tuple((target["name"], relative(target["src_path"])) for target in package["targets"] if "test" in target["kind"]),
         )
         for package in metadata["packages"]
     ]
@@ -54,23 +53,35 @@ def relative(path: str) -> str:
     return Path(path).resolve().relative_to(ROOT).as_posix()
 
 
-def affected(files: Sequence[str], workspace: Sequence[Package]) -> set[str]:
-    """The packages whose tests can have another result because of these files."""
+def edited(files: Sequence[str], workspace: Sequence[Package]) -> set[str]:
+    """The packages that contain or read these files. The pages and the manual have checks that need no Rust build."""
     if any(file.startswith(SHARED_INPUTS) for file in files):
         return {package.name for package in workspace}
     names = {name for file in files for path, readers in OTHER_INPUTS.items() if file.startswith(path) for name in readers}
-    built: set[str] = set()
     for file in files:
         owner = max((p for p in workspace if file.startswith(p.folder)), key=lambda package: len(package.folder))
-        if file.endswith(".md") or file.startswith("gateway/web/tests/"):
-            continue
-        if owner.folder or file.startswith(ROOT_PACKAGE_INPUTS):
-            # No other package contains a package's tests, and the pages concern only the gateway, which serves them.
-            is_local = is_test(file.removeprefix(owner.folder)) or file.startswith("gateway/web/")
-            (names if is_local else built).add(owner.name)
-    while more := {package.name for package in workspace if package.dependencies & built} - built:
-        built |= more
-    return names | built
+        is_rust_input = not file.endswith(".md") and not file.startswith("gateway/web/")
+        if is_rust_input and (owner.folder or file.startswith(ROOT_PACKAGE_INPUTS)):
+            names.add(owner.name)
+    return names
+
+
+def regional_filters(files: Sequence[str], workspace: Sequence[Package]) -> list[str]:
+    """Selects the tests of the edited features of `regional`. Empty, for all tests, if a shared part was edited."""
+    features = set()
+    for file in files:
+        if "regional" in edited([file], workspace):
+            module = file.removeprefix("regional/src/").split("/")[0]
+            if not is_tested_feature(ROOT / "regional/src" / module):
+                return []
+            features.add(module.removesuffix(".rs"))
+    # These two check all features: the order of their imports, and their permissions.
+    return [f"{module}::" for module in sorted(features | {"layers", "rights"})]
+
+
+def is_tested_feature(module: Path) -> bool:
+    sources = "".join(file.read_text() for file in [module, *module.rglob("*.rs")] if file.is_file())
+    return "const FEATURE:" in sources and "#[cfg(test)]" in sources
 
 
 def is_test(file: str) -> bool:
@@ -83,10 +94,13 @@ def changed() -> list[str]:
     base = os.environ.get("BASE") or next(filter(exists, ["@{upstream}", "origin/HEAD", "origin/main"]), "HEAD")
     if not exists(base):
         raise SystemExit(f"check: BASE={base} is not a commit")
-    fork = output("git", "merge-base", base, "HEAD").strip()
-    files = git_files("diff", "--name-only", "--no-renames", fork) + untracked()
+    files = since(output("git", "merge-base", base, "HEAD").strip())
     print(f"{len(files)} files differ from {base}")
     return files
+
+
+def since(commit: str) -> list[str]:
+    return git_files("diff", "--name-only", "--no-renames", commit) + untracked()
 
 
 def new() -> list[str]:

@@ -3,21 +3,25 @@
 from __future__ import annotations
 
 import asyncio
+import contextlib
 import os
 import re
 import subprocess
+import sys
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 TARGET = ROOT / os.environ.get("CARGO_TARGET_DIR", "target")
 TOOLS = ROOT / os.environ.get("TOOLS_DIR", ".tools")
+MEASURE = Path(__file__).with_name("measure.py")
 
 # The summary lines of libtest, node and unittest.
 PASSED = re.compile(r"^(?:test result: \w+\. (\d+) passed|\s*ℹ pass (\d+)$|Ran (\d+) tests? in)", re.MULTILINE)
-SKIPPED = re.compile(r"SKIPPED:.*|^test \S+ \.\.\. ignored.*|ℹ (?:skipped|todo) [1-9]\d*$", re.MULTILINE)
+# `#[ignore = "long form"]` marks a test that only `make test-long` runs.
+SKIPPED = re.compile(r"SKIPPED:.*|^test \S+ \.\.\. ignored(?!, long form$).*|ℹ (?:skipped|todo) [1-9]\d*$", re.MULTILINE)
 
 
 @dataclass(frozen=True)
@@ -28,6 +32,8 @@ class Job:
     variables: Mapping[str, str] = field(default_factory=dict)
     # The cores that the job needs to meet its deadlines. A job without deadlines needs none, and runs at the lowest priority.
     cores: int = 0
+    # Whether the runner's timeout applies.
+    can_hang: bool = True
 
 
 @dataclass(frozen=True)
@@ -37,6 +43,7 @@ class Result:
     output: str
     started_secs: float
     secs: float
+    cpu_secs: float
 
     @property
     def skips(self) -> list[str]:
@@ -44,7 +51,10 @@ class Result:
 
     @property
     def tests_passed(self) -> int:
-        return sum(int("".join(groups)) for groups in PASSED.findall(self.output))
+        reported = sum(int("".join(groups)) for groups in PASSED.findall(self.output))
+        # libtest reports a test as passed that returned early for lack of a tool, and unittest counts all that it found.
+        not_run = self.output.count("SKIPPED:") + sum(map(int, re.findall(r"^OK \(skipped=(\d+)", self.output, re.MULTILINE)))
+        return max(0, reported - not_run)
 
 
 class Stop(Exception):
@@ -87,21 +97,18 @@ class Runner:
         """Starts each job, in this order, as soon as there is room for it."""
         await asyncio.gather(*(self._run_in_turn(job) for job in jobs))
 
-    async def run_beside(self, jobs: Sequence[Job], may_begin: asyncio.Event, has_ended: asyncio.Event) -> None:
-        """As `run_all`, but after the jobs with several cores, one core stays free for other work until that has ended."""
-
-        async def spare() -> None:
-            taken = await self._with_deadlines.take(1)
-            may_begin.set()
-            await has_ended.wait()
+    @contextlib.asynccontextmanager
+    async def spare_core(self) -> AsyncIterator[None]:
+        """Keeps one core free of jobs with deadlines."""
+        taken = await self._with_deadlines.take(1)
+        try:
+            yield
+        finally:
             self._with_deadlines.give_back(taken)
 
-        wide = [self._run_in_turn(job) for job in jobs if job.cores > 1]
-        await asyncio.gather(*wide, spare(), *(self._run_in_turn(job) for job in jobs if job.cores <= 1))
-
-    async def require(self, job: Job, *, low_priority: bool = False) -> str:
-        """Runs a job at once and returns its output. Raises `Stop` if it fails."""
-        result = await self._run(job, low_priority=low_priority)
+    async def require(self, job: Job, *, low_priority: bool = False, on_line: Callable[[str], None] | None = None) -> str:
+        """Runs a job at once and returns its output, which `on_line` gets as it appears. Raises `Stop` if the job fails."""
+        result = await self._run(job, low_priority=low_priority, on_line=on_line)
         if result.status != 0:
             raise Stop(job.name)
         return result.output
@@ -110,16 +117,20 @@ class Runner:
         return result.status != 0 or (self._skips_fail and bool(result.skips))
 
     def report(self) -> bool:
-        """Prints when each job ran, and returns whether all passed."""
-        print(f"\n{'phase':<64}{'start':>7}{'time':>7}")
+        """Prints when each job ran and what it cost, and returns whether all passed."""
+        row = "{:<58}{:>7}{:>7}{:>7}{}".format
+        print("\n" + row("job", "start", "time", "CPU", ""))
         for result in sorted(self.results, key=lambda result: result.started_secs):
             mark = "  FAILED" if self.has_failed(result) else "  skipped tests" if result.skips else ""
-            print(f"{result.name:<64}{minutes(result.started_secs):>7}{minutes(result.secs):>7}{mark}")
-        print(f"{'all':<64}{'':>7}{minutes(time.monotonic() - self._began):>7}\nThe output of each phase is in {self._logs}")
+            print(row(result.name, *map(minutes, [result.started_secs, result.secs, result.cpu_secs]), mark))
+        cpu_secs = sum(result.cpu_secs for result in self.results)
+        print(row("all", "", minutes(time.monotonic() - self._began), minutes(cpu_secs), ""))
+        print(f"The output of each job is in {self._logs}")
         failed = sum(map(self.has_failed, self.results))
         passed = sum(result.tests_passed for result in self.results)
-        if passed or failed:
-            print(f"{passed} passed, {failed} failed")
+        skipped = sum(len(result.skips) for result in self.results)
+        if passed or failed or skipped:
+            print(f"{passed} passed, {failed} failed" + (f", {skipped} skipped" if skipped else ""))
         return not failed
 
     async def _run_in_turn(self, job: Job) -> None:
@@ -130,12 +141,12 @@ class Runner:
         finally:
             cores.give_back(taken)
 
-    async def _run(self, job: Job, *, low_priority: bool) -> Result:
+    async def _run(self, job: Job, *, low_priority: bool, on_line: Callable[[str], None] | None = None) -> Result:
         log = self._logs / (re.sub(r"\W+", "-", job.name) + ".log")
-        started = time.monotonic()
+        cpu_file, started = log.with_suffix(".cpu"), time.monotonic()
         with log.open("wb") as output:
             process = await asyncio.create_subprocess_exec(
-                *("nice", "-n", "19" if low_priority else "0", *job.command),
+                *(sys.executable, "-S", MEASURE, cpu_file, "19" if low_priority else "0", *job.command),
                 cwd=job.folder,
                 env={**os.environ, **job.variables},
                 stdin=subprocess.DEVNULL,
@@ -143,14 +154,18 @@ class Runner:
                 stderr=output,
             )
             try:
-                await asyncio.wait([asyncio.ensure_future(process.wait())], timeout=self._limit_secs)
+                timeout_secs = self._limit_secs if job.can_hang else None
+                with contextlib.suppress(asyncio.TimeoutError):
+                    await asyncio.wait_for(follow(process, log, on_line) if on_line else process.wait(), timeout_secs)
             finally:
                 if process.returncode is None:
-                    process.kill()
+                    process.terminate()
                     output.write(b"\nstopped before its end\n")
                 status = await process.wait()
         text = log.read_text(errors="replace")
-        result = Result(job.name, status, text, started - self._began, time.monotonic() - started)
+        cpu_secs = float(cpu_file.read_text()) if cpu_file.exists() else 0
+        cpu_file.unlink(missing_ok=True)
+        result = Result(job.name, status, text, started - self._began, time.monotonic() - started, cpu_secs)
         self.results.append(result)
         self._print(result)
         return result
@@ -162,6 +177,27 @@ class Runner:
         # Without cargo's messages for programs; it prints those for people too.
         shown = [line for line in result.output.splitlines() if not line.startswith('{"reason":')]
         print("\n".join(lines + (shown if result.status != 0 else result.skips)), flush=True)
+
+
+async def follow(process: asyncio.subprocess.Process, log: Path, on_line: Callable[[str], None]) -> int:
+    """Passes on each complete line of the log until the process has ended, and returns its status."""
+    unfinished = b""
+    with log.open("rb") as file:
+        while True:
+            status = process.returncode
+            *lines, unfinished = (unfinished + file.read()).split(b"\n")
+            for line in lines:
+                on_line(line.decode(errors="replace"))
+            if status is not None:
+                return status
+            await asyncio.sleep(0.2)
+
+
+async def together(*parts: Awaitable[object]) -> None:
+    """Lets every part end before it raises the first failure, so that no process is left behind."""
+    for outcome in await asyncio.gather(*parts, return_exceptions=True):
+        if isinstance(outcome, BaseException):
+            raise outcome
 
 
 def minutes(secs: float) -> str:

@@ -6,7 +6,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from changes import is_test, present
+from changes import git_files, is_test, present
 from jobs import ROOT, Job
 
 WEB = "gateway/web/"
@@ -34,6 +34,8 @@ def linters(new_files: Sequence[str]) -> list[Linter]:
     crates = ("Cargo.", "deny.toml")
     # The chart's checks compare it with the services' settings and with the manual.
     chart = ("helm/", "docs/", *(f"{name}/src/config" for name in SERVICES))
+    manifests = tuple(git_files("ls-files", "*Cargo.*"))
+    site = ("scripts/docs", "scripts/site/", "docs/", *git_files("ls-files", "*.md"))
 
     def on(files: Sequence[str], name: str, command: Sequence[str], configuration: str) -> list[Linter]:
         return [Linter(Job(f"lint: {name}", ["scripts/linter", *command, *files]), (*files, configuration))] if files else []
@@ -50,6 +52,9 @@ def linters(new_files: Sequence[str]) -> list[Linter]:
         Linter(
             Job("lint: crates", ["sh", "-c", "scripts/cargo-deny check licenses bans sources && scripts/lint-advisories"]), crates
         ),
+        Linter(Job("lint: features of libraries", ["python3", "scripts/checks/features.py"]), manifests),
+        Linter(Job("lint: workflows", ["scripts/lint-workflows"]), (".github/", "scripts/lint-workflows")),
+        Linter(Job("lint: site and links of the manual", ["scripts/docs"]), site),
         *on(scripts, "ESLint", ["eslint", "--config", WEB + "eslint.config.js", "--max-warnings=0"], WEB + "eslint.config.js"),
         *on(python, "ruff", ["ruff", "check"], "ruff.toml"),
         *on(python, "ruff format", ["ruff", "format", "--check"], "ruff.toml"),

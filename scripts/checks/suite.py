@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
+import asyncio
 import json
 import os
 import random
 import time
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import datetime, timezone
 from pathlib import Path
 
-from changes import Package, output, relative
-from jobs import ROOT, TARGET, Job, Runner
+from changes import Package, output
+from jobs import ROOT, TARGET, Job, Runner, together
 
 # The services' clock reads this when the tests begin, so that no test depends on the day or the hour.
 START = datetime(2026, 11, 18, 10, tzinfo=timezone.utc)
@@ -32,33 +33,32 @@ SEEDS = (
 
 # Packages without servers, whose tests therefore have no deadlines.
 PURE = {"types", "show", "ledger", "replication", "protocol-model", "simulation", "history"}
-# Programs that start whole platforms, by the folder of their source.
-PLATFORMS = "tests/platform/"
-WHOLE = (PLATFORMS, "tests/bench/", "tests/chaos/")
-# Jobs that keep two cores busy, and would miss their deadlines beside another. They start first.
-TWO_CORES = {"test: chaos/chaos", "platform: three_regions_in_a_browser"}
-# Tests with a time limit that the other tests of their program would use up. They run by themselves.
-ALONE = {"test: global/it": ("repeated_imports_of_the_real_file", "concurrent_logouts")}
-# These follow the jobs with two cores in this order, so that no long job remains for the end.
+# The package of `tests/platform`.
+PLATFORMS = "end-to-end"
+# Packages whose tests start whole platforms.
+WHOLE = {PLATFORMS, "bench", "chaos"}
+# Jobs that keep two cores busy, and would miss their deadlines beside another.
+TWO_CORES = {"test: chaos/chaos", "platform: three_regions_in_a_browser", "test: global/it, alone"}
+# Tests that are a job of their own: the ending of its name, and their filters.
+SEPARATE = {
+    # They have a time limit that the other tests of their program would use up.
+    "test: global/it": ("alone", ("repeated_imports_of_the_real_file", "concurrent_logouts")),
+    "test: simulation/it": ("many seeds", ("mutants::", "year::", "baskets::", "waiting::", "holds::no_seed")),
+}
+# These start before the other platforms, in this order, so that no long job remains for the end.
 LONGEST = (
     "platform: three_regions",
+    "platform: one_region_in_a_browser",
+    "platform: three_regions_lose_one",
+    "platform: one_region_of_each_release",
     "platform: three_regions_with_the_demo",
     "platform: every_route",
     "platform: server::one_server_starts_and_grows",
-    "test: engine",
-    "test: bench/parts",
-    "test: regional",
-    "test: regional-tools",
-    "test: raft/it",
-    "test: global/it",
 )
 
 PAGES = Job("test: pages", ["scripts/test-pages", "--unit"])
 SCRIPTS = Job("test: scripts", ["python3", "-m", "unittest", "discover", "-t", ".", "-s", "tests"], ROOT / "scripts/checks")
-
-# Arguments of cargo.
-PLATFORM_TARGETS = ("build", "--workspace", "--bin", "marquee", "--test", "platform")
-ALL_TARGETS = ("build", "--workspace", "--lib", "--bins", "--tests", "--examples")
+PROGRAM = Job("build: program", ["scripts/build-program"])
 
 
 @dataclass(frozen=True)
@@ -66,30 +66,69 @@ class Program:
     package: Package
     # Empty for the tests inside a library.
     target: str
-    # Relative to the repository.
-    source: str
     file: str
+    is_test: bool
 
 
-async def build(
-    runner: Runner, name: str, targets: Sequence[str], workspace: Sequence[Package], *, lint: bool, low_priority: bool = False
-) -> list[Program]:
+def build(selection: Sequence[str], *, lint: bool) -> Job:
     """With `lint`, clippy compiles the workspace's crates, which spares `cargo clippy` its own pass over all dependencies."""
-    command = ["cargo", *targets, "--locked", "--message-format=json-render-diagnostics"]
+    command = ["cargo", "build", *selection, "--tests", "--keep-going", "--locked", "--message-format=json-render-diagnostics"]
     clippy = {"RUSTC_WORKSPACE_WRAPPER": "clippy-driver", "CLIPPY_ARGS": "-Dwarnings"} if lint else {}
-    log = await runner.require(Job(name, command, variables=clippy), low_priority=low_priority)
-    by_manifest = {ROOT / package.folder / "Cargo.toml": package for package in workspace}
-    messages = [json.loads(line) for line in log.splitlines() if line.startswith('{"reason":"compiler-artifact"')]
-    return [
-        Program(
-            by_manifest[Path(message["manifest_path"]).resolve()],
-            "" if "lib" in message["target"]["kind"] else message["target"]["name"],
-            relative(message["target"]["src_path"]),
-            message["executable"],
-        )
-        for message in messages
-        if message["profile"]["test"] and message["executable"]
-    ]
+    # It yields to the tests, so on a slow machine it lasts almost as long as all of them together.
+    return Job("build: tests", command, variables=clippy, can_hang=False)
+
+
+def built_program(line: str, workspace: Sequence[Package]) -> Program | None:
+    """The program that this line of cargo's output announces."""
+    if not line.startswith('{"reason":"compiler-artifact"') or not (message := json.loads(line))["executable"]:
+        return None
+    folder = Path(message["manifest_path"]).resolve().parent
+    package = next(package for package in workspace if ROOT / package.folder == folder)
+    target = "" if "lib" in message["target"]["kind"] else message["target"]["name"]
+    return Program(package, target, message["executable"], message["profile"]["test"])
+
+
+async def build_and_run(
+    runner: Runner,
+    building: Job,
+    workspace: Sequence[Package],
+    tools: asyncio.Future[str],
+    jobs_of: Callable[[Program], list[Job]],
+) -> None:
+    """Runs each test program as soon as it is built: tests often wait for a timeout, and the compiler fills those gaps."""
+    running: list[asyncio.Future[None]] = []
+    has_marquee = asyncio.Event()
+
+    async def compile_all() -> None:
+        # Without a core of its own, the build would end after the tests, with one crate on one core.
+        async with runner.spare_core():
+            await runner.require(building, low_priority=True, on_line=on_line)
+
+    def on_line(line: str) -> None:
+        program = built_program(line, workspace)
+        if program and program.is_test:
+            running.append(asyncio.ensure_future(run(program)))
+        elif program and program.target == "marquee":
+            has_marquee.set()
+
+    async def run(program: Program) -> None:
+        await tools
+        # These tests start other programs, which cargo may finish later.
+        if program.package.name in (PLATFORMS, "marquee"):
+            await asyncio.wait([compiling, asyncio.ensure_future(has_marquee.wait())], return_when=asyncio.FIRST_COMPLETED)
+        if program.package.name in WHOLE - {PLATFORMS} or compiling.done():
+            await compiling
+        found = jobs_of(program)
+        await together(runner.run_all([job for job in found if job.cores < 2]), after_build([j for j in found if j.cores >= 2]))
+
+    async def after_build(wide: Sequence[Job]) -> None:
+        # While they waited for the build's core, no other job could start.
+        await compiling
+        await runner.run_all(wide)
+
+    compiling = asyncio.ensure_future(compile_all())
+    await asyncio.wait([compiling])
+    await together(compiling, tools, *running)
 
 
 def variables(tools: str, *, long: bool) -> dict[str, str]:
@@ -107,43 +146,25 @@ def variables(tools: str, *, long: bool) -> dict[str, str]:
     return {name: os.environ.get(name, value) for name, value in defaults.items()} | found
 
 
-def jobs(programs: Sequence[Program], environment: Mapping[str, str]) -> list[Job]:
-    def job(name: str, program: Program, *arguments: str) -> Job:
+def jobs(program: Program, environment: Mapping[str, str], filters: Sequence[str] = ()) -> list[Job]:
+    is_long = "TEST_LONG" in environment
+
+    def job(name: str, *arguments: str) -> Job:
         # Long forms put more load on the machine, so each has it for itself.
-        cores = 0 if program.package.name in PURE else 2 if name in TWO_CORES or "TEST_LONG" in environment else 1
-        return Job(name, [program.file, *arguments], ROOT / program.package.folder, environment, cores)
+        cores = 0 if program.package.name in PURE else 2 if name in TWO_CORES or is_long else 1
+        command = [program.file, *arguments, *(["--include-ignored"] if is_long else [])]
+        return Job(name, command, ROOT / program.package.folder, environment, cores)
 
-    found = []
-    for program in programs:
-        if program.source.startswith(PLATFORMS):
-            # A process runs one platform at a time.
-            tests = [line.removesuffix(": test") for line in output(program.file, "--list", "--format=terse").splitlines()]
-            found += [job(f"platform: {test}", program, "--exact", test) for test in tests]
-        else:
-            name = "test: " + "/".join(filter(None, [program.package.name, program.target]))
-            alone = ALONE.get(name, ())
-            found.append(job(name, program, *(f"--skip={test}" for test in alone)))
-            if alone:
-                found.append(replace(job(f"{name}, alone", program, "--test-threads=1", *alone), cores=2))
-    places = {name: place for place, name in enumerate(LONGEST)}
-    return sorted(found, key=lambda job: (-job.cores, places.get(job.name, len(places)), job.name))
+    def listed(*arguments: str) -> list[str]:
+        return [line.removesuffix(": test") for line in output(program.file, "--list", "--format=terse", *arguments).splitlines()]
 
-
-def is_affected(package: Package, source: str, packages: set[str], files: Sequence[str]) -> bool:
-    """Whether `make check` runs a test program. Whole platforms take minutes, so they run only if their own tests changed."""
-    for folder in WHOLE:
-        if source.startswith(folder):
-            return any(file.startswith(folder) for file in files)
-    # The tests of the manual and of the API read all sources.
-    return package.name in packages or source.startswith(("tests/manual/", "tests/api/"))
-
-
-def affected_targets(workspace: Sequence[Package], packages: set[str], files: Sequence[str]) -> list[str]:
-    """The arguments with which cargo builds little more than the affected test programs."""
-    # With the package `features`, every selection uses the dependencies that the whole workspace has built.
-    arguments = ["test", "--no-run", "--lib", "--bins", "--package=features"]
-    for package in workspace:
-        tests = [f"--test={name}" for name, source in package.tests if is_affected(package, source, packages, files)]
-        if tests or is_affected(package, package.folder, packages, files):
-            arguments += [f"--package={package.name}", *tests]
-    return arguments
+    if program.package.name == PLATFORMS:
+        ignored = [] if is_long else listed("--ignored")
+        # A process runs one platform at a time.
+        found = [job(f"platform: {test}", "--exact", test) for test in listed() if test not in ignored]
+        return sorted(found, key=lambda job: (*LONGEST, job.name).index(job.name))
+    name = "test: " + "/".join(filter(None, [program.package.name, program.target]))
+    if name not in SEPARATE:
+        return [job(name, *filters)]
+    ending, tests = SEPARATE[name]
+    return [job(name, *(f"--skip={test}" for test in tests)), job(f"{name}, {ending}", "--test-threads=1", *tests)]

@@ -19,8 +19,8 @@ fn command(marquee: &Path, arguments: &[OsString]) -> anyhow::Result<Command> {
     let program = marquee.with_file_name("bench");
     anyhow::ensure!(
         program.is_file(),
-        "{} is missing; build it in Marquee's sources with `cargo build --release -p marquee -p bench`, and run \
-         `target/release/marquee bench`",
+        "{} is missing; build it in Marquee's sources with `cargo build --profile dist -p marquee -p bench`, and run \
+         `target/dist/marquee bench`",
         program.display()
     );
     let mut command = Command::new(program);
@@ -38,7 +38,7 @@ mod tests {
         let marquee = folder.path().join("marquee");
         let arguments = ["purchase", "--clients", "4"].map(OsString::from);
         let missing = command(&marquee, &arguments).unwrap_err().to_string();
-        assert!(missing.contains("cargo build --release -p marquee -p bench"), "{missing}");
+        assert!(missing.contains("cargo build --profile dist -p marquee -p bench"), "{missing}");
 
         std::os::unix::fs::symlink("/bin/echo", folder.path().join("bench")).unwrap();
         let output = command(&marquee, &arguments).unwrap().output().unwrap();

@@ -7,3 +7,6 @@ mod problem_codes;
 mod protobuf;
 mod releases;
 mod snapshot;
+
+/// The root of the repository.
+const ROOT: &str = env!("CARGO_MANIFEST_DIR");

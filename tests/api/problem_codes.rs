@@ -11,7 +11,7 @@ const CONSTRUCTORS: [&str; 6] =
 /// The text of every Rust source in the workspace, without tests.
 fn sources() -> BTreeMap<PathBuf, String> {
     let mut sources = BTreeMap::new();
-    let mut folders = vec![Path::new(env!("CARGO_MANIFEST_DIR")).to_owned()];
+    let mut folders = vec![Path::new(crate::ROOT).to_owned()];
     while let Some(folder) = folders.pop() {
         for entry in fs::read_dir(folder).unwrap() {
             let path = entry.unwrap().path();
@@ -97,8 +97,7 @@ fn every_code_that_a_crate_uses_is_in_the_catalogue() {
 
 #[test]
 fn the_reference_lists_every_reason() {
-    let page =
-        fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/reference/reasons.md")).unwrap();
+    let page = fs::read_to_string(Path::new(crate::ROOT).join("docs/reference/reasons.md")).unwrap();
     let rows: BTreeMap<_, _> =
         page.lines().filter_map(|line| line.strip_prefix("| `")?.split_once('`')).collect();
     let sources = sources();

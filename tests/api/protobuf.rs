@@ -17,7 +17,7 @@ fn file_names(folder: &Path, suffix: &str) -> BTreeSet<String> {
 #[test]
 fn the_generated_code_matches_the_contracts() {
     for folder in FOLDERS {
-        let source = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
+        let source = Path::new(crate::ROOT).join(folder);
         let contracts = protox::compile(file_names(&source, ".proto"), [&source]).unwrap();
         let out = tempfile::tempdir().unwrap();
         let generator = tonic_prost_build::configure().bytes(".").emit_rerun_if_changed(false);

@@ -5,9 +5,10 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use common::config::{self, Config};
+use common::version::{NEWEST, OLDEST};
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/compat")
+    Path::new(crate::ROOT).join("tests/compat")
 }
 
 fn python(arguments: &[&str]) {
@@ -32,7 +33,10 @@ fn ignored<C: Config>(file: &Path) -> Vec<String> {
 
 #[test]
 fn every_earlier_release_has_a_sample_with_valid_configuration_files() {
-    for version in common::version::OLDEST..common::version::NEWEST {
+    // The newest version has a sample once it is released.
+    let is_released =
+        |version: &u32| *version < NEWEST || folder().join(format!("releases/{version}")).exists();
+    for version in (OLDEST..=NEWEST).filter(is_released) {
         let file = |name: &str| folder().join(format!("releases/{version}/config/{name}.toml"));
         let ignored = [
             ignored::<global::Config>(&file("global")),

@@ -9,7 +9,7 @@ const MAX_LINES: usize = 200;
 /// Asserts that the file, given from the root of the repository, equals `current` exactly, or rewrites it if
 /// `UPDATE_SNAPSHOTS` is set.
 pub fn compare(path: &str, current: &str) {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(path);
+    let file = Path::new(crate::ROOT).join(path);
     let stored = std::fs::read_to_string(&file).unwrap_or_default();
     if stored == current {
         return;

@@ -10,11 +10,16 @@ use tokio::process::Command;
 
 use crate::world::{World, step};
 
-pub const SCRIPT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/scripts/test-pages");
+pub const SCRIPT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../scripts/test-pages");
 pub const LIMIT: Duration = Duration::from_secs(1200);
 
 pub async fn walk(world: Arc<World>) {
     run(&world, "--browser").await;
+}
+
+/// Buying online, selling at the till, and admitting at the door.
+pub async fn essential(world: Arc<World>) {
+    run(&world, "--essential").await;
 }
 
 /// For a platform without the demo.

@@ -30,7 +30,7 @@ pub async fn walk(world: Arc<World>) {
     };
     let folder = tempfile::tempdir().unwrap();
     let folder = folder.path();
-    for file in std::fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/clients")).unwrap() {
+    for file in std::fs::read_dir(Path::new(crate::ROOT).join("tests/clients")).unwrap() {
         let file = file.unwrap();
         std::fs::copy(file.path(), folder.join(file.file_name())).unwrap();
     }

@@ -14,6 +14,19 @@ use crate::world::{World, step, wait_until};
 
 const PATIENCE: Duration = Duration::from_secs(60);
 
+/// The moment at which `marquee up` prints its address: the README's purchase works, and the rest of the week follows.
+pub async fn opening(world: Arc<World>) {
+    crate::readme::readme(&world).await;
+    let (eu, path) = (world.gateway("eu"), format!("/v1/shows?from={}", fixtures::in_hours(5 * 24)));
+    let later_shows = async || list(&eu.get(&path).await.ok(200), "items").len();
+    if std::env::var_os("E2E_KEEP").is_none() {
+        assert_eq!(later_shows().await, 0, "the start waited for the whole week");
+    }
+    world.platform.complete_demo().await.unwrap();
+    wait_until("the shows of the whole week", PATIENCE, async || (later_shows().await > 0).then_some(()))
+        .await;
+}
+
 pub async fn walk(world: Arc<World>) {
     let (mut colours, mut has_free_seating) = (BTreeSet::new(), false);
     for region in world.run().gateways.keys() {

@@ -85,7 +85,7 @@ pub async fn walk(world: Arc<World>) {
 }
 
 fn marquee(world: &World, arguments: &[&str]) -> Output {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_marquee"));
+    let mut command = Command::new(crate::program());
     command.args(arguments).env("MARQUEE_DATA", &world.data).output().unwrap()
 }
 

@@ -32,7 +32,7 @@ impl Secrets {
 }
 
 pub async fn walk(data: &Path) {
-    let mut platform = tokio::process::Command::new(env!("CARGO_BIN_EXE_marquee"))
+    let mut platform = tokio::process::Command::new(crate::program())
         .args(["up", "--regions", "solo", "--empty", "--tls", "--data"])
         .arg(data)
         .env("RUST_LOG", "debug")

@@ -2,12 +2,15 @@
 //! `marquee up` uses, and runs its journeys (test scenarios) in order. A platform has no more regions and demo data than its
 //! journeys need.
 //!
+//! `make test ARGS='--test platform NAME'` builds the program and runs one test. A new test is part of `make test` unless a
+//! group in `scripts/checks/tiers.py` names it.
+//!
 //! - `E2E_JOURNEYS=tokens,roles` runs only these journeys.
 //! - `TEST_LONG=1` selects the long forms: all demo data wherever there is any, and more requests of schemathesis.
 //! - `E2E_SEED=n` makes other random choices.
 //! - `E2E_KEEP=dir` keeps the data in `dir` and continues with the data of an earlier run.
 //! - `UPDATE_SNAPSHOTS=1` rewrites the snapshots.
-//! - `E2E_PROGRAM=file` tests this program instead of the one that was built with the tests.
+//! - `E2E_PROGRAM=file` tests this program instead of `target/debug/marquee`.
 //! - `E2E_PREVIOUS=file` is the program of the previous release, from which the journey `upgrade` then starts.
 //!
 //! (Variables named `MARQUEE_…` configure the services.)
@@ -79,6 +82,9 @@ use std::time::{Duration, Instant};
 use marquee::launcher::{Options, Platform};
 use world::{World, step, wait_for_all_regions, wait_until};
 
+/// The root of the repository.
+const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
+
 type Journey = fn(Arc<World>) -> Pin<Box<dyn Future<Output = ()> + Send>>;
 
 macro_rules! journeys {
@@ -114,8 +120,16 @@ const JOURNEYS: &[(&str, Journey)] = journeys! {
     "journals" => journals::walk,
 };
 
-/// These need the whole demo.
+/// The core promise and the table of permissions, for `make test`.
+const ESSENTIAL_JOURNEYS: &[(&str, Journey)] = journeys! {
+    "lost-region" => operations::lose_a_region,
+    "journals" => journals::walk,
+    "routes" => routes::walk,
+};
+
+/// These need the whole demo. Only `opening` runs before it is complete.
 const DEMO_JOURNEYS: &[(&str, Journey)] = journeys! {
+    "opening" => demo::opening,
     "catalogue" => catalogue::walk,
     "demo" => demo::walk,
     "purchase" => purchase::walk,
@@ -165,7 +179,9 @@ fn is_long() -> bool {
 
 /// The program under test: the one built with the tests, or `E2E_PROGRAM`, such as a release build to be measured.
 fn program() -> PathBuf {
-    std::env::var_os("E2E_PROGRAM").unwrap_or_else(|| env!("CARGO_BIN_EXE_marquee").into()).into()
+    // This test program is in `deps`, below the folder of the programs.
+    let built = || std::env::current_exe().unwrap().parent().unwrap().with_file_name("marquee");
+    std::env::var_os("E2E_PROGRAM").map_or_else(built, PathBuf::from)
 }
 
 fn is_selected(journey: &str) -> bool {
@@ -238,6 +254,9 @@ async fn run(options: Options, journeys: &[(&str, Journey)]) {
     let world = Arc::new(start(options, seed()).await);
     let mut failures = Vec::new();
     for &(name, walk) in journeys {
+        if name != "opening" {
+            world.platform.complete_demo().await.unwrap();
+        }
         step(&format!("journey: {name}"));
         let (started, shared) = (Instant::now(), world.clone());
         // In a task of its own, so that a panic ends only this journey.
@@ -270,6 +289,15 @@ async fn three_regions() {
         options.otlp_url = Some(traces::start_collector().await);
         options.regional_environment = wallets::environment();
         run(options, &journeys).await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+async fn three_regions_lose_one() {
+    let journeys = selected(ESSENTIAL_JOURNEYS);
+    if !journeys.is_empty() {
+        let folder = DataFolder::new("lost-region");
+        run(small_demo(&upgrade::REGIONS, &folder.path, 0), &journeys).await;
     }
 }
 
@@ -326,6 +354,15 @@ async fn one_region_for_integrators() {
         let folder = tempfile::Builder::new().prefix("marquee-test-").tempdir().unwrap();
         let options = options(&["eu"], folder.path(), false, None);
         run(options, journeys! { "examples" => examples::walk, "clients" => clients::walk }).await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+async fn one_region_in_a_browser() {
+    if is_selected("essential-pages") {
+        let folder = DataFolder::new("essential-pages");
+        run(small_demo(&["eu"], &folder.path, 0), journeys! { "essential-pages" => browser::essential })
+            .await;
     }
 }
 
@@ -428,9 +465,10 @@ async fn three_regions_without_global() {
 
 /// Only in the long form: Patroni needs at least 20 s to replace a primary.
 #[tokio::test]
+#[ignore = "long form"]
 async fn global_under_patroni() {
     let _lock = PLATFORM_LOCK.lock().await;
-    if is_long() && is_selected("patroni") {
+    if is_selected("patroni") {
         patroni::walk().await;
     }
 }

@@ -30,8 +30,6 @@ pub async fn walk(world: Arc<World>) {
     wait_for_all_regions(world).await;
     gateway(world, &show, &customer).await;
     wait_for_all_regions(world).await;
-    whole_region(world).await;
-    wait_for_all_regions(world).await;
     // Last, and with a new token, because no one can sign in while `global` is down.
     global(world, &show).await;
 }
@@ -312,7 +310,8 @@ async fn gateway(world: &World, show: &Show, customer: &Client) {
 }
 
 /// Kills every process of a region at once: gateway, regional, voter, Postgres and Redis.
-async fn whole_region(world: &World) {
+pub async fn lose_a_region(world: Arc<World>) {
+    let world = &*world;
     let show = fixtures::new_show(world, "eu", 4, 10).await;
     let customer = world.customer("us").await.client;
     let (paid, _) = fixtures::buy(&customer, &show.id, &["A1"]).await;

@@ -6,7 +6,7 @@ use tokio::process::Command;
 use crate::program;
 use crate::world::step;
 
-const LOSE_SITE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/failover/lose_site.py");
+const LOSE_SITE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../failover/lose_site.py");
 
 pub async fn walk() {
     if ["E2E_ETCD", "E2E_PATRONI"].iter().any(|tool| std::env::var_os(tool).is_none()) {

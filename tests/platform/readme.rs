@@ -65,7 +65,7 @@ async fn run(world: &World, script: &str, folder: &Path) -> String {
         .args(["-euo", "pipefail", "-c", script])
         .env("MARQUEE_DATA", &world.data)
         .env("TMPDIR", folder)
-        .current_dir(env!("CARGO_MANIFEST_DIR"))
+        .current_dir(crate::ROOT)
         .stdin(Stdio::null())
         .stdout(Stdio::piped())
         .stderr(Stdio::piped())
@@ -84,7 +84,7 @@ async fn run(world: &World, script: &str, folder: &Path) -> String {
     stdout.into_owned()
 }
 
-async fn readme(world: &World) {
+pub async fn readme(world: &World) {
     let purchases: Vec<String> =
         blocks("README.md", "bash").into_iter().filter(|b| b.contains("/payments")).collect();
     assert_eq!(purchases.len(), 1, "the README has one purchase example");
@@ -111,7 +111,7 @@ async fn readme(world: &World) {
 
 /// The content of every fenced code block in this language.
 fn blocks(page: &str, language: &str) -> Vec<String> {
-    let markdown = std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(page)).expect(page);
+    let markdown = std::fs::read_to_string(Path::new(crate::ROOT).join(page)).expect(page);
     let mut blocks = Vec::new();
     let mut lines = markdown.lines();
     while let Some(line) = lines.next() {

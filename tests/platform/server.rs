@@ -13,7 +13,7 @@ async fn one_server_starts_and_grows() {
     let mut tests = Command::new("python3");
     tests
         .args(["-B", "-m", "unittest", "--buffer"])
-        .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/server"));
+        .current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../server"));
     // The certificate authority has the machine's clock.
     tests.env("E2E_PROGRAM", program()).env_remove(common::clock::OFFSET_VARIABLE);
     let ran = tests.output().await.unwrap();

@@ -15,7 +15,7 @@ fn keys() -> PathBuf {
 }
 
 fn tool(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/papers").join(name)
+    Path::new(crate::ROOT).join("tests/papers").join(name)
 }
 
 /// The settings as the chart passes them, with new keys in files as Windows saves them.

@@ -1,12 +1,10 @@
 import unittest
 
 import linters
-import suite
-from changes import Package, affected
+from changes import Package, edited, regional_filters
 
-TESTS = (("api", "tests/api/main.rs"), ("platform", "tests/platform/main.rs"))
 WORKSPACE = [
-    Package("marquee", "", frozenset({"regional", "gateway"}), TESTS),
+    Package("marquee", "", frozenset({"regional", "gateway"})),
     Package("show", "regional/show/", frozenset()),
     Package("regional", "regional/", frozenset({"show"})),
     Package("gateway", "gateway/", frozenset()),
@@ -14,37 +12,33 @@ WORKSPACE = [
 ]
 
 
-class Affected(unittest.TestCase):
-    def test_a_source_affects_its_package_and_all_that_depend_on_it(self):
-        self.assertEqual(affected(["regional/show/src/lib.rs"], WORKSPACE), {"show", "regional", "marquee", "bench"})
-        self.assertEqual(affected(["regional/src/lib.rs"], WORKSPACE), {"regional", "marquee", "bench"})
-        self.assertEqual(affected(["data/cinemas.json"], WORKSPACE), {"marquee", "bench"})
-
-    def test_a_test_or_a_page_affects_only_its_package(self):
+class Edited(unittest.TestCase):
+    def test_a_source_or_a_test_belongs_to_the_innermost_package(self):
         for file, package in [
             ("regional/show/src/tests/rules.rs", "show"),
             ("regional/src/halls/layout_tests.rs", "regional"),
-            ("tests/platform/main.rs", "marquee"),
-            ("gateway/web/src/ui/money.ts", "gateway"),
+            ("regional/show/src/lib.rs", "show"),
+            ("regional/src/lib.rs", "regional"),
+            ("tests/api/main.rs", "marquee"),
+            ("data/cinemas.json", "marquee"),
         ]:
-            self.assertEqual(affected([file], WORKSPACE), {package}, file)
+            self.assertEqual(edited([file], WORKSPACE), {package}, file)
 
     def test_a_text_affects_only_the_packages_that_read_it(self):
-        self.assertEqual(affected(["README.md", "docs/start.md", "scripts/setup"], WORKSPACE), set())
-        self.assertEqual(affected(["docs/reference/selling.md"], WORKSPACE), {"show"})
+        self.assertEqual(edited(["README.md", "docs/start.md", "scripts/setup"], WORKSPACE), set())
+        self.assertEqual(edited(["docs/reference/selling.md"], WORKSPACE), {"show", "marquee"})
 
     def test_the_lock_file_affects_everything(self):
-        self.assertEqual(len(affected(["Cargo.lock"], WORKSPACE)), len(WORKSPACE))
+        self.assertEqual(len(edited(["Cargo.lock"], WORKSPACE)), len(WORKSPACE))
 
-    def test_whole_platforms_run_only_after_a_change_of_their_tests(self):
-        platform = WORKSPACE[0], "tests/platform/main.rs"
-        self.assertFalse(suite.is_affected(*platform, {"marquee"}, ["src/lib.rs"]))
-        self.assertTrue(suite.is_affected(*platform, {"marquee"}, ["tests/platform/roles.rs"]))
+    def test_a_page_needs_no_rust_build(self):
+        self.assertEqual(edited(["gateway/web/src/ui/money.ts"], WORKSPACE), set())
 
-    def test_only_programs_that_run_are_built(self):
-        files = ["regional/src/lib.rs"]
-        arguments = suite.affected_targets(WORKSPACE, affected(files, WORKSPACE), files)
-        self.assertEqual(arguments[4:], ["--package=features", "--package=marquee", "--test=api", "--package=regional"])
+    def test_an_edited_feature_of_regional_runs_its_own_tests_and_a_shared_part_all(self):
+        files = ["regional/src/waiting/mod.rs", "regional/show/src/lib.rs", "docs/start.md"]
+        self.assertEqual(regional_filters(files, WORKSPACE), ["layers::", "rights::", "waiting::"])
+        for shared in ["regional/src/app.rs", "regional/src/deleted.rs", "regional/Cargo.toml", "Cargo.lock"]:
+            self.assertEqual(regional_filters([*files, shared], WORKSPACE), [], shared)
 
 
 class Linters(unittest.TestCase):

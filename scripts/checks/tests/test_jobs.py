@@ -1,6 +1,7 @@
 import asyncio
 import contextlib
 import io
+import sys
 import tempfile
 import unittest
 from pathlib import Path
@@ -38,6 +39,18 @@ class Verdicts(unittest.TestCase):
             self.assertTrue(passed, line)
             self.assertIn("skipped tests", printed)
 
+    def test_a_test_that_did_not_run_is_not_counted_as_passed(self):
+        _, printed = run("echo 'SKIPPED" + ": no browser'; echo 'test result: ok. 3 passed'", skips_fail=False)
+        self.assertTrue(printed.endswith("2 passed, 0 failed, 1 skipped\n"), printed)
+        passed, printed = run("echo 'test slow ... ignored, long form'; echo 'test result: ok. 3 passed; 0 failed; 1 ignored'")
+        self.assertTrue(passed)
+        self.assertTrue(printed.endswith("3 passed, 0 failed\n"), printed)
+
+    @unittest.skipUnless(sys.platform == "linux", "only Linux hands over orphans")
+    def test_the_cpu_time_includes_processes_that_nobody_waits_for(self):
+        _, printed = run(f"({sys.executable} -c 'import time\nwhile time.process_time() < 1: pass' &) | cat")
+        self.assertRegex(printed, r"\njob +\S+ +\S+ +0:01\n")
+
     def test_a_job_that_hangs_fails(self):
         passed, printed = run("exec sleep 600", limit_secs=0.1)
         self.assertFalse(passed)
@@ -51,23 +64,6 @@ class Order(unittest.IsolatedAsyncioTestCase):
             with self.assertRaises(Stop):
                 await runner.require(Job("build", ["false"]))
             self.assertFalse(runner.report())
-
-    async def test_jobs_end_while_a_core_is_kept_for_other_work(self):
-        with tempfile.TemporaryDirectory() as logs, contextlib.redirect_stdout(io.StringIO()):
-            runner, built = Runner(Path(logs), skips_fail=False, limit_secs=None), asyncio.Event()
-            jobs = [Job("small", ["true"], cores=1), Job("wide", ["true"], cores=1000)]
-            may_build = asyncio.Event()
-            running = asyncio.ensure_future(runner.run_beside(jobs, may_build, built))
-            await may_build.wait()
-            self.assertEqual(runner.results[0].name, "wide")
-            for _ in range(6000):
-                if len(runner.results) == len(jobs):
-                    break
-                await asyncio.sleep(0.01)
-            self.assertEqual([result.name for result in runner.results], ["wide", "small"])
-            self.assertFalse(running.done())
-            built.set()
-            await running
 
     async def test_a_small_job_does_not_overtake_a_large_one(self):
         cores, order = Cores(2), []

@@ -32,7 +32,7 @@ pub struct Call {
 impl Receiver {
     pub async fn start(world: &World, python: &str) -> Self {
         let mut command = Command::new(python);
-        command.arg(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/platform/webhooks/receiver.py"));
+        command.arg(concat!(env!("CARGO_MANIFEST_DIR"), "/webhooks/receiver.py"));
         let mut process = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
         let url = BufReader::new(process.stdout.take().unwrap()).lines().next_line().await.unwrap();
         Self { client: world.gateway("us").at(&url.expect("the receiver starts")), _process: process }
