@@ -11,6 +11,7 @@ mod ready_to_lose;
 mod registry;
 mod sign_in;
 
+use std::io::{Write, stderr, stdout};
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
@@ -62,7 +63,7 @@ pub async fn run(command: Command) -> anyhow::Result<()> {
         Command::TestProvider(service) => services::test_provider(service.config.as_deref()).await,
         Command::Completions { shell } => {
             let mut command = <crate::cli::Cli as clap::CommandFactory>::command();
-            clap_complete::generate(shell, &mut command, "marquee", &mut std::io::stdout());
+            clap_complete::generate(shell, &mut command, "marquee", &mut stdout());
             Ok(())
         }
         Command::Bench { arguments } => bench::run(&arguments),
@@ -125,12 +126,15 @@ async fn run_platform(up: Up) -> anyhow::Result<()> {
     };
     eprintln!("ready after {:.1} s", started.elapsed().as_secs_f64());
     launcher::print_report(&platform.run(), platform.data());
-    match stop.run_until_cancelled(platform.complete_demo()).await {
-        Some(Ok(true)) => println!("\nThe demo is complete, with a week of shows and all films."),
+    // A script that has read the address may have closed its pipe, which must not end the platform.
+    let _ = match stop.run_until_cancelled(platform.complete_demo()).await {
+        Some(Ok(true)) => writeln!(stdout(), "\nThe demo is complete, with a week of shows and all films."),
         // The user may be trying out the loss of a region, so the platform keeps running.
-        Some(Err(error)) => eprintln!("the demo is incomplete until the next start: {error:#}"),
-        Some(Ok(false)) | None => {}
-    }
+        Some(Err(error)) => {
+            writeln!(stderr(), "the demo is incomplete; the next start adds its shows and films: {error:#}")
+        }
+        Some(Ok(false)) | None => Ok(()),
+    };
     stop.cancelled().await;
     eprintln!("stopping …");
     platform.stop().await;

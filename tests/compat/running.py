@@ -100,7 +100,7 @@ def parsed(content_type: str, content: bytes) -> Any:
 def up(program: Path, data: Path, *flags: str, clock_offset_secs: int = 0) -> Iterator[Platform]:
     command = [str(program), "up", "--regions", REGION, "--no-limits", *flags]
     environment = environment_for(data, clock_offset_secs)
-    with started(command, environment, data / "up.log", "Marquee is up"):
+    with started(command, environment, data / "up.log", "Marquee is up" if "--empty" in flags else "The demo is complete"):
         yield Platform(program, data, environment, json.loads((data / "run.json").read_text()))
 
 
