@@ -17,7 +17,11 @@ ORPHAN_TIMEOUT_SECS = 2
 
 
 def run(command: list[str]) -> int:
-    child = subprocess.Popen(command)
+    try:
+        child = subprocess.Popen(command)
+    except OSError as error:
+        print(f"cannot run {command[0]}: {error.strerror}", file=sys.stderr)
+        return 127
     signal.signal(signal.SIGTERM, lambda *_: os.kill(child.pid, signal.SIGKILL))
     # The terminal sends Ctrl-C to the command too.
     signal.signal(signal.SIGINT, signal.SIG_IGN)
@@ -26,7 +30,26 @@ def run(command: list[str]) -> int:
         if pid == child.pid:
             signal.signal(signal.SIGTERM, signal.SIG_DFL)
             code = os.waitstatus_to_exitcode(status)
+            if code == -signal.SIGKILL:
+                kill_orphans()
             return code if code >= 0 else 128 - code
+
+
+def kill_orphans() -> None:
+    """A killed command cannot stop its servers. Their own children become orphans in turn."""
+    while orphans := children():
+        for pid in orphans:
+            os.kill(pid, signal.SIGKILL)
+            os.waitpid(pid, 0)
+
+
+def children() -> list[int]:
+    found = []
+    for status in Path("/proc").glob("[0-9]*/status"):
+        with contextlib.suppress(OSError):
+            if b"\nPPid:\t%d\n" % os.getpid() in status.read_bytes():
+                found.append(int(status.parent.name))
+    return found
 
 
 def wait_for_orphans() -> None:

@@ -1,6 +1,7 @@
 import asyncio
 import contextlib
 import io
+import re
 import sys
 import tempfile
 import unittest
@@ -56,6 +57,11 @@ class Verdicts(unittest.TestCase):
         self.assertFalse(passed)
         self.assertIn("stopped before its end", printed)
 
+    @unittest.skipUnless(sys.platform == "linux", "only Linux hands over orphans")
+    def test_a_killed_job_leaves_no_process(self):
+        _, printed = run("sleep 600 & echo server $!; kill -KILL $$")
+        self.assertFalse(Path("/proc", re.search(r"server (\d+)", printed)[1]).exists())
+
 
 class Order(unittest.IsolatedAsyncioTestCase):
     async def test_a_required_job_stops_the_run(self):
@@ -64,6 +70,12 @@ class Order(unittest.IsolatedAsyncioTestCase):
             with self.assertRaises(Stop):
                 await runner.require(Job("build", ["false"]))
             self.assertFalse(runner.report())
+
+    async def test_a_missing_program_is_named(self):
+        with tempfile.TemporaryDirectory() as logs, contextlib.redirect_stdout(io.StringIO()):
+            runner = Runner(Path(logs), skips_fail=False, limit_secs=None)
+            await runner.run_all([Job("job", ["./absent"])])
+            self.assertEqual(runner.results[0].output, "cannot run ./absent: No such file or directory\n")
 
     async def test_a_small_job_does_not_overtake_a_large_one(self):
         cores, order = Cores(2), []
