@@ -27,17 +27,19 @@ build: setup pages ## Build an optimised program, target/release/marquee
 
 package: setup pages ## Build the fastest program, with link-time optimisation, and its tarball and .deb in target/package
 	cargo build --profile dist --locked -p marquee
-	@scripts/package $(TARGET)/dist/marquee $(TARGET)/package
+	@scripts/package "$(TARGET)"/dist/marquee "$(TARGET)"/package
 
 up: setup pages ## Run a platform of three regions on this machine, with demo data, until Ctrl-C
 ifneq ($(filter release dist,$(PROFILE)),)
 	cargo build --profile $(PROFILE) --locked -p marquee
-	@exec $(TARGET)/$(PROFILE)/marquee up $(ARGS)
+	@exec "$(TARGET)"/$(PROFILE)/marquee up $(ARGS)
+else ifneq ($(and $(findstring command line,$(origin PROFILE)),$(filter-out dev debug up,$(PROFILE))),)
+	$(error PROFILE is dev, release or dist)
 else
-	@[ -x $(TARGET)/debug/marquee ] || echo "up: the first build takes some minutes, later ones take seconds" >&2
+	@[ -x "$(TARGET)"/debug/marquee ] || echo "up: the first build takes some minutes, later ones take seconds" >&2
 	@scripts/build-program
-	@mkdir -p $(TARGET)/up && ln -sf ../debug/marquee $(TARGET)/up/marquee # the path that users' scripts may have
-	@exec $(TARGET)/debug/marquee up $(ARGS)
+	@mkdir -p "$(TARGET)"/up && ln -sf ../debug/marquee "$(TARGET)"/up/marquee # the path that users' scripts may have
+	@exec "$(TARGET)"/debug/marquee up $(ARGS)
 endif
 
 check: setup python ## Format, lint and test what you have edited and not pushed; BASE=commit compares with that
@@ -67,7 +69,7 @@ lint: setup python ## Run all linters: Rust, pages, scripts, crates' licences an
 bench: setup ## Run all benchmarks on a new platform; figures and plots are written to target/bench
 	@command -v nginx >/dev/null || [ -x /usr/sbin/nginx ] || echo "bench: without nginx seat maps have nothing to be compared with (apt-get install nginx-light)"
 	cargo build --profile dist --locked -p marquee -p bench
-	$(TARGET)/dist/bench all $(ARGS)
+	"$(TARGET)"/dist/bench all $(ARGS)
 
 figures: setup ## Measure failover, moves, latency and catch-up with 80 ms between regions, as root; ROUNDS=5, ARGS='--only moves'
 	@CHAOS_PROFILE=$(or $(CHAOS_PROFILE),dist) scripts/chaos --figures $(or $(ROUNDS),5) --out target/figures $(ARGS)
