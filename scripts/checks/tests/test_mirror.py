@@ -57,6 +57,8 @@ class Runs(unittest.TestCase):
         self.assertEqual(self.shell("touch fault; .ci/run || echo red; rm fault"), "red")
         self.assertEqual(self.shell(".ci/run"), self.first)
         self.assertEqual(self.shell(".ci/run"), second)
+        third = self.commit("third")
+        self.assertEqual(self.shell("BASE=HEAD~2 .ci/run; .ci/run").split(), [self.first, third])
 
     def test_as_a_hook_it_leaves_the_repository_alone(self):
         before = self.shell("touch new; git status --short --branch")
