@@ -96,8 +96,13 @@ impl Call for Take {
 
     async fn run(&self, app: &App, show: ShowId) -> Result<bool, LeaderError> {
         let command = Command::Exchange(Box::new(ExchangeCommand::Take(self.clone(), refund_id(show))));
-        let (handle, _) = execute(app, show, command, self.trade_in.by).await?;
-        handle.read(|show| show.has_transferred(self.payment)).ok_or(LeaderError::OutcomeUnknown)
+        let (handle, result) = execute(app, show, command, self.trade_in.by).await?;
+        match (handle.read(|show| show.has_transferred(self.payment)), result) {
+            (Some(decision), _) => Ok(decision),
+            // A show records its refusals. A journal of another kind refuses every such command, so that is final too.
+            (None, CommandResult::Refused { refusal: Refusal::WrongState(_), .. }) => Ok(false),
+            (None, _) => Err(LeaderError::OutcomeUnknown),
+        }
     }
 }
 

@@ -1,10 +1,13 @@
-use common::CinemaId;
-use engine::testing::owned_by;
+use common::{CinemaId, ReservationId, clock};
+use engine::testing::{owned_by, show_with};
 use serde_json::{Value, json};
+use show::exchange::{ExchangeCommand, payment_id};
+use show::{Command, Reserve, SeatSelection};
 use tokio_util::sync::CancellationToken;
 
 use super::reconcile;
 use crate::baskets::Day;
+use crate::payments::saga;
 use crate::providers::stripe::Stripe;
 use crate::testing::box_office::{BoxOffice, Caller};
 use crate::testing::provider::DECLINED;
@@ -82,6 +85,51 @@ async fn only_the_buyer_of_a_paid_gift_order_gets_the_code_and_a_refund_ends_the
     assert_eq!(office.provider.totals(), (2500, 2500));
     let returned = ann.get(&path).await.body;
     assert_eq!((&returned["status"], &returned["code"]), (&json!("returned"), &json!(null)));
+}
+
+#[tokio::test]
+async fn a_gift_order_is_not_exchanged_and_holds_no_seats() {
+    let global = FakeGlobal::start().await;
+    let (mut office, day) = with_cinema(BoxOffice::open_with(Some(&global)).await).await;
+    office.show = show_with(&office.region.app.engine, |facts| facts.cinema = day.cinema.id).await;
+    let (app, show, ann) = (&office.region.app, office.show, office.sign_in("customer"));
+    let placed = order(&ann, &day, json!({"amount": 2500})).await.body;
+    let gift = placed["reservation_id"].as_str().unwrap();
+    assert_eq!(ann.pay("1", gift, "tok_ok").await.status, 201);
+    for (caller, query) in [(&ann, ""), (&ann, "?dry_run=true"), (&office.sign_in("employee"), "")] {
+        let body = json!({"show_id": show, "seats": [{"seat": "A1"}]});
+        let refused =
+            caller.send("POST", &format!("/v1/reservations/{gift}/exchange{query}"), "2", body).await;
+        assert_eq!((refused.status.as_u16(), &refused.body["reason"]), (409, &json!("not-exchangeable")));
+    }
+
+    // Journals of version 3 can contain such an exchange.
+    let id = ReservationId::new(show, clock::now(), 1);
+    let reserve = Reserve {
+        id,
+        reference: "STUCK234".into(),
+        customer: Some(ann.account),
+        contact: None,
+        details: None,
+        selection: SeatSelection::Seats(vec![("A1".into(), None)]),
+        items: Vec::new(),
+        origin: None,
+        by_staff: false,
+        or_for_guest: None,
+    };
+    let trade_in = json!({"reservation": gift, "cinema": day.cinema.id, "seats": [], "fee": 0, "count": 1,
+                          "credit": {"amount": 2500, "currency": "EUR"}, "by": ann.account, "by_staff": false});
+    let start = ExchangeCommand::Start { reserve, trade_in: serde_json::from_value(trade_in).unwrap() };
+    let (handle, _) = saga::execute(app, show, Command::Exchange(Box::new(start))).await.unwrap();
+    let ben = office.sign_in("customer");
+    assert_eq!(ben.reserve("1", &["A1"]).await.code(), "seats-unavailable");
+
+    // The reconciler's step.
+    let pending = handle.read(|show| show.payments.get(&payment_id(id)).unwrap().to_owned());
+    saga::settle(app, &handle, &pending, clock::now()).await.unwrap();
+    assert_eq!(ben.reserve("2", &["A1"]).await.status, 201);
+    assert_eq!(ann.get(&format!("/v1/reservations/{gift}")).await.body["status"], "paid");
+    assert_eq!(office.provider.totals(), (2500, 0));
 }
 
 #[tokio::test]

@@ -63,6 +63,10 @@ fn give_back(
     at: Timestamp,
     version: u32,
 ) -> Result<Canceling, Refusal> {
+    // A business day has the orders without tickets: gift cards, and food and drink alone.
+    if show.id().is_day() {
+        return Err(Refusal::WrongState(Obstacle::NotExchangeable));
+    }
     if reservation.status != ReservationStatus::Paid {
         return Err(Refusal::WrongState(Obstacle::NotPaid));
     }
