@@ -167,6 +167,26 @@ async fn a_guest_gets_a_separate_account_even_if_the_address_is_in_use() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_first_password_ends_all_other_sessions() {
+    let stage = stage().await;
+    let s = &stage.service;
+    for (setter, email) in [(0, EMAIL), (1, "ben@marquee.example")] {
+        let checkout = stage.open(email).await.expect(200);
+        let user = stage.claims(&checkout.text("access_token")).await["sub"].take();
+        let link = stage.token_of_an_order_mail(user.as_str().unwrap(), email).await;
+        let sessions =
+            [checkout, stage.open_link(&link).await.expect(200), stage.open_link(&link).await.expect(200)];
+        let password = json!({ "password": PASSWORD });
+        s.post("/v1/auth/guest/password", &sessions[setter].text("access_token"), password).await.expect(200);
+        for (index, session) in sessions.iter().enumerate() {
+            let status = if index == setter { 200 } else { 401 };
+            s.get("/v1/me", &session.text("access_token")).await.expect(status);
+            s.refresh(&session.text("refresh_token")).await.expect(status);
+        }
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_link_in_an_order_mail_opens_the_session_until_the_guest_has_a_password() {
     let stage = stage().await;
     let s = &stage.service;

@@ -34,6 +34,7 @@ use crate::app::App;
 use crate::audit;
 use crate::client::Client;
 use crate::fault::Result;
+use crate::feed;
 use crate::mail::outbox::{self, Kind};
 use crate::message_limits::{self, Channel};
 use crate::metrics::METRICS;
@@ -128,7 +129,7 @@ pub struct GuestPassword {
     pub username: Option<String>,
 }
 
-/// Set a password, which turns the guest who calls into an account that can sign in. Bookings and sessions stay.
+/// Set a password, which turns the guest who calls into an account that can sign in. Bookings stay; other sessions end.
 ///
 /// A mail with a link goes to the email address, as after a sign-up. Links in earlier mails about orders no longer
 /// open a session.
@@ -161,11 +162,15 @@ pub async fn set_password(
 
     let mut db = app.db().await?;
     let tx = db.transaction().await?;
-    let revoked = region_sessions::revoke(&app, &tx, &authorized.actor()?.claims).await?;
+    feed::store::lock(&tx).await?;
     let changed = store::turn_into_account(&tx, id, username, &hash).await;
     if !changed.map_err(|fault| auth::taken(&fault).map_or(fault, Into::into))? {
         return Err(not_a_guest().into());
     }
+    region_sessions::revoke(&app, &tx, id).await?;
+    // The other sessions do not know the password, and would get every role that the account is given.
+    let ended = sessions::end_all(&tx, id, Some(authorized.actor()?.claims.sid)).await?;
+    let position = feed::store::revoke_sessions(&tx, &ended, app.tokens_expired_at()).await?;
     audit::write_about(&tx, &client, Some(id), "user.guest_password", id).await?;
     message_limits::require(&app, &tx, Channel::VerifyMail, &email, id, &client).await?;
     outbox::enqueue(&tx, Kind::Verify, Some(id), &email).await?;
@@ -175,9 +180,7 @@ pub async fn set_password(
     tx.commit().await?;
     drop(db);
     app.mail_sender.wake();
-    if let Some(position) = revoked {
-        app.feed.publish(position).await;
-    }
+    app.feed.publish(position).await;
     Ok(Json(account.user))
 }
 

@@ -93,18 +93,10 @@ async fn require_adopted(app: &App, guest: UserId) -> Result<()> {
     Ok(())
 }
 
-/// Voids the region's access token of a guest who becomes an account, and ends the region's session unless the `caller` uses
-/// it: the region has seen its first refresh token. Call it first in the transaction, since it takes the feed's lock. Returns
-/// the position to publish, if the guest came from a region.
-pub async fn revoke(app: &App, tx: &Transaction<'_>, caller: &Claims) -> Result<Option<i64>> {
-    let guest = caller.sub;
-    if region_token::opened_at(guest).is_none() {
-        return Ok(None);
+/// Voids the region's access token of a guest who becomes an account. The transaction must hold the feed's lock.
+pub async fn revoke(app: &App, tx: &Transaction<'_>, guest: UserId) -> Result<()> {
+    if region_token::opened_at(guest).is_some() {
+        feed::store::revoke_user(tx, guest, FIRST_VERSION, app.tokens_expired_at()).await?;
     }
-    feed::store::lock(tx).await?;
-    let session = region_token::session(guest);
-    if caller.sid != session && accounts::sessions::end(tx, guest, session).await? {
-        feed::store::revoke_sessions(tx, &[session], app.tokens_expired_at()).await?;
-    }
-    Ok(Some(feed::store::revoke_user(tx, guest, FIRST_VERSION, app.tokens_expired_at()).await?))
+    Ok(())
 }
