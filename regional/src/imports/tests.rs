@@ -199,6 +199,45 @@ async fn imported_tickets_admit_by_their_barcodes_and_appear_in_no_takings() {
     assert_eq!((house.count("movements").await, house.count("payments").await), (0, 0));
 }
 
+/// Imports one ticket with the barcode 4711, and returns its reservation as an employee reads it.
+async fn import_ticket(house: &House, name: &str) -> Value {
+    let day = last_sunday(5);
+    house.office.region.deliver_month_keys();
+    house.import("programme", &format!("start,hall,film\n{day} 20:00,Hall 1,Paper Moons\n")).await;
+    house.wait_for_shows(1).await;
+    let done =
+        house.import("tickets", &format!("barcode,start,seat,name\n4711,{day} 20:00,A1,{name}\n")).await;
+    wait_until("the order is listed", async || house.count("reservations").await == 1).await;
+    let path = format!("/v1/reservations/{}", done["rows"][0]["id"].as_str().unwrap());
+    house.office.sign_in("employee").get(&path).await.body
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn barcodes_need_the_permission_to_read_tickets() {
+    let house = House::open().await;
+    let order = import_ticket(&house, "Ann Example").await;
+    let [id, show, reference] = ["id", "show_id", "reference"].map(|field| order[field].as_str().unwrap());
+    for (role, barcode) in [("employee", json!("4711")), ("reader", Value::Null)] {
+        let caller = house.office.sign_in(role);
+        let first = |mut list: Answer| list.body["items"][0].take();
+        for seen in [
+            caller.get(&format!("/v1/reservations/{id}")).await.body,
+            first(caller.get(&format!("/v1/shows/{show}/reservations")).await),
+            first(caller.get(&format!("/v1/reservations?reference={reference}")).await),
+            first(caller.send("POST", "/v1/reservations/search", "s", json!({"q": reference})).await),
+        ] {
+            let ticket = &seen["tickets"][0];
+            assert_eq!((&ticket["seat"], &ticket["barcode"]), (&json!("A1"), &barcode), "{role}: {seen}");
+        }
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_imported_name_cannot_reorder_the_text_around_it() {
+    let order = import_ticket(&House::open().await, "A\u{202e}nn\u{2028}Ex\u{2067}ample").await;
+    assert_eq!(order["contact_name"], "Ann Example");
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn tickets_do_not_reach_the_show_that_has_taken_their_hall() {
     let (house, day) = (House::open().await, last_sunday(5));

@@ -380,7 +380,8 @@ fn customer(row: &Row) -> (Option<String>, Option<Details>) {
     let line = |field: &str, most: usize| {
         let line: String = text::clean(cell(row, field))
             .chars()
-            .map(|c| if c.is_control() { ' ' } else { c })
+            .map(|c| if c.is_control() || matches!(c, '\u{2028}' | '\u{2029}') { ' ' } else { c })
+            .filter(|c| !text::is_disruptive(*c))
             .take(most)
             .collect();
         (!line.is_empty()).then_some(line)

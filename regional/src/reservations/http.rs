@@ -15,7 +15,7 @@ use utoipa::ToSchema;
 
 use super::requests::{ChangedSeats, NewCancellation, NewReservation, wanted};
 use super::view::ReservationView;
-use super::{create, customers};
+use super::{barcodes, create, customers};
 use crate::app::App;
 use crate::commands::{
     CallerContext, CommandOutcome, DryRun, ErrorResponse, RequestOrigin, mark_replayed, send_command,
@@ -89,6 +89,7 @@ pub(super) async fn read(
     let (handle, reservation) = load_authorized(&app, &authorized, id).await?;
     let mut view = handle.read(|show| ReservationView::of(show, reservation.with_id()));
     customers::reveal(&app, &authorized, std::slice::from_mut(&mut view), |_| authorized.by_role()).await;
+    barcodes::reveal(&authorized, &mut view);
     Ok(with_show_headers(&handle, Json(view)))
 }
 
@@ -133,7 +134,8 @@ pub(crate) async fn respond_with_state(
 ) -> Result<Response, Problem> {
     let view = handle.read(|show| show.reservations.get(&id).map(|r| ReservationView::of(show, r)));
     let view = view.ok_or_else(|| Problem::not_found("reservation"))?;
-    let view = app.contacts.decrypt(authorized, view).await;
+    let mut view = app.contacts.decrypt(authorized, view).await;
+    barcodes::reveal(authorized, &mut view);
     Ok(with_show_headers(handle, Json(view)))
 }
 
@@ -206,7 +208,8 @@ pub(super) async fn cancel(
             Err(refusal) => return Err(handle.if_current(refusal).await.into()),
         };
         let reservation = handle.read(|show| ReservationView::of(show, reservation.with_id()));
-        let reservation = app.contacts.decrypt(&authorized, reservation).await;
+        let mut reservation = app.contacts.decrypt(&authorized, reservation).await;
+        barcodes::reveal(&authorized, &mut reservation);
         return Ok(with_show_headers(
             &handle,
             Json(CanceledView { reservation, refund: None, refunds: Vec::new(), quote, dry_run: true }),
@@ -229,6 +232,7 @@ pub(super) async fn cancel(
     let kept = quoted.map_or(0, |quoted| quoted.fee.amount);
     let mut view = canceled(&handle, id, &refunds, kept)?;
     view.reservation = app.contacts.decrypt(&authorized, view.reservation).await;
+    barcodes::reveal(&authorized, &mut view.reservation);
     let response = with_show_headers(&handle, Json(view));
     Ok(if repeated { mark_replayed(response) } else { response })
 }

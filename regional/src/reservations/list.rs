@@ -7,8 +7,8 @@ use common::http::{Json, Page, Paging, Path, Query};
 use common::{CinemaId, Problem, ReservationId, ShowId, UserId};
 use tokio_postgres::Row;
 
-use super::customers;
 use super::view::{ReservationView, Stored};
+use super::{barcodes, customers};
 use crate::app::App;
 use crate::outage::db_failed;
 use crate::rights::Reach;
@@ -67,6 +67,7 @@ pub(super) async fn own(
         .map(|row| ShowId(row.get("show_id")))
         .collect();
     customers::reveal(&app, &authorized, &mut page.items, |show| as_staff.contains(&show)).await;
+    barcodes::reveal_by_cinema(&app, &authorized, &mut page.items).await?;
     Ok(Json(page))
 }
 
@@ -118,6 +119,7 @@ pub(super) async fn of_show(
         .map_err(db_failed)?;
     let mut page = reservations(&rows, limit).map_err(db_failed)?;
     customers::reveal(&app, &authorized, &mut page.items, |_| authorized.by_role()).await;
+    page.items.iter_mut().for_each(|view| barcodes::reveal(&authorized, view));
     Ok(Json(page))
 }
 

@@ -1,5 +1,6 @@
 //! The HTTP API for reservations: creating, changing, canceling, listing and finding them.
 
+mod barcodes;
 pub mod breakdown;
 mod corrections;
 mod counter;

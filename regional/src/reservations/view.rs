@@ -131,10 +131,19 @@ pub struct TicketBrief {
     /// Whether the visitor left and may enter again.
     pub outside: bool,
     /// The code of the system that sold it, as it is compared: in upper case, and without spaces, hyphens and the leading
-    /// zeros of a number. Several tickets can share one.
+    /// zeros of a number. Several tickets can share one. Needs the permission `ticket:read`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "4006381333931")]
-    pub barcode: Option<String>,
+    barcode: Option<String>,
+    /// It admits whoever has it, so only [`super::barcodes`] puts it into a response.
+    #[serde(skip)]
+    hidden_barcode: Option<String>,
+}
+
+impl TicketBrief {
+    pub(super) fn reveal_barcode(&mut self) {
+        self.barcode.clone_from(&self.hidden_barcode);
+    }
 }
 
 /// The facts of the show that lists need.
@@ -245,7 +254,8 @@ impl ReservationView {
                     seat: plan.place(t.seat).name.to_owned(),
                     status: t.status,
                     outside: t.is_outside(),
-                    barcode: show.barcode_of(&t).map(|barcode| barcode.as_str().to_owned()),
+                    barcode: None,
+                    hidden_barcode: show.barcode_of(&t).map(|barcode| barcode.as_str().to_owned()),
                 })
                 .collect(),
             waivers: reservation.waivers.to_vec(),
@@ -458,7 +468,14 @@ impl From<Stored> for ReservationView {
                     seat,
                     status,
                     outside: stored.rest.o.contains(&id),
-                    barcode: stored.rest.i.iter().flatten().find(|of| of.0 == id).map(|of| of.1.clone()),
+                    barcode: None,
+                    hidden_barcode: stored
+                        .rest
+                        .i
+                        .iter()
+                        .flatten()
+                        .find(|of| of.0 == id)
+                        .map(|of| of.1.clone()),
                 })
                 .collect(),
             waivers: stored.rest.w,

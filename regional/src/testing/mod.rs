@@ -78,6 +78,7 @@ const RULES: &[(&str, &str, &str)] = &[
     ("partner", "reservation", "sell"),
     ("kiosk", "reservation", "sell"),
     ("kiosk", "payment", "cash"),
+    ("reader", "reservation", "read"),
     ("employee", "reservation", "read"),
     ("employee", "reservation", "create"),
     ("employee", "reservation", "cancel"),

@@ -20,7 +20,7 @@ use utoipa::ToSchema;
 
 use self::candidates::{Candidate, MAX_ITEMS, Wanted};
 use super::view::{CustomerView, ReservationView};
-use super::{customers, list};
+use super::{barcodes, customers, list};
 use crate::app::App;
 use crate::contacts::HasContact;
 use crate::outage::db_failed;
@@ -105,7 +105,8 @@ pub(super) async fn search(
     found.dedup_by_key(|one| one.id);
     let truncated = has_more || found.len() > MAX_ITEMS || accounts.is_some_and(|found| found.truncated);
     found.truncate(MAX_ITEMS);
-    let items = views(&app, found, &customers).await?;
+    let mut items = views(&app, found, &customers).await?;
+    barcodes::reveal_by_cinema(&app, &authorized, &mut items).await?;
     Ok(Json(FoundReservations { items, truncated, accounts_unavailable, incomplete_regions: Vec::new() }))
 }
 
