@@ -33,6 +33,8 @@ SEEDS = (
 
 # Packages without servers, whose tests therefore have no deadlines.
 PURE = {"types", "show", "ledger", "replication", "protocol-model", "simulation", "history"}
+# They compute for minutes. At the lowest priority they would wait for all platforms, and reach the runner's timeout.
+OWN_CORE = {"test: simulation/it, many seeds"}
 # The package of `tests/platform`.
 PLATFORMS = "end-to-end"
 # Packages whose tests start whole platforms.
@@ -151,7 +153,7 @@ def jobs(program: Program, environment: Mapping[str, str], filters: Sequence[str
 
     def job(name: str, *arguments: str) -> Job:
         # Long forms put more load on the machine, so each has it for itself.
-        cores = 0 if program.package.name in PURE else 2 if name in TWO_CORES or is_long else 1
+        cores = 0 if program.package.name in PURE and name not in OWN_CORE else 2 if name in TWO_CORES or is_long else 1
         command = [program.file, *arguments, *(["--include-ignored"] if is_long else [])]
         return Job(name, command, ROOT / program.package.folder, environment, cores)
 

@@ -44,6 +44,12 @@ class Building(unittest.IsolatedAsyncioTestCase):
         self.assertEqual([result.name for result in self.runner.results], ["build"])
 
 
+class Priorities(unittest.TestCase):
+    def test_only_the_short_part_of_the_simulation_yields_to_other_jobs(self):
+        program = suite.Program(Package("simulation", "regional/sim/", frozenset()), "it", "program", is_test=True)
+        self.assertEqual([job.cores for job in suite.jobs(program, {})], [0, 1])
+
+
 class Features(unittest.TestCase):
     def test_a_library_with_fewer_features_than_in_the_workspace_is_named(self):
         shared = features.builds("zip v9.1|aes,deflate\nsyn v2|full\nsyn v2|\nshow v1 (/src/show)|testing\n")
