@@ -114,7 +114,9 @@ pub(crate) async fn demo(
     let opened = sites.into_iter().map(|site| async move {
         let week = shows::coming(&site.venue, &site.films, now, options.demo_days);
         let (soon, later) = week.into_iter().partition(|show| show.starts_at < now + SOLD_AHEAD);
-        site.publish(soon).await.map(|on_sale| OpenSite { site, on_sale, later })
+        let on_sale = site.publish(soon).await?;
+        shows::wait_until_listed(&site.staff, &site.venue, &on_sale).await?;
+        anyhow::Ok(OpenSite { site, on_sale, later })
     });
     let sites = try_join_all(opened).await.context("cannot create the demo's shows")?;
     progress.line(&format!("{} demo cinemas exist", sites.len()));

@@ -1,6 +1,7 @@
 //! Publishes the planned shows of a cinema.
 
 use std::collections::BTreeSet;
+use std::time::{Duration, Instant};
 
 use anyhow::Context;
 use jiff::civil::{Date, Weekday};
@@ -14,6 +15,7 @@ use crate::api::Api;
 /// A show that starts sooner is too late to sell.
 const NOTICE: SignedDuration = SignedDuration::from_mins(10);
 const DAY: SignedDuration = SignedDuration::from_hours(24);
+const LISTING_TIMEOUT: Duration = Duration::from_secs(120);
 
 pub struct Show {
     /// The position in [`Venue::halls`].
@@ -94,6 +96,23 @@ pub async fn publish(api: &Api, venue: &Venue, mut shows: Vec<Show>) -> anyhow::
             (0..).zip(shows).filter(|(index, _)| !refused.contains(index)).map(|(_, show)| show).collect();
     }
     Ok(Vec::new())
+}
+
+/// Waits until customers find these shows of the next hours. Lists follow the journals, and may still be busy with the past days.
+pub async fn wait_until_listed(api: &Api, venue: &Venue, shows: &[(String, Show)]) -> anyhow::Result<()> {
+    let mut missing: Vec<&str> = shows
+        .iter()
+        .filter(|(_, show)| show.body["visibility"] == "public")
+        .map(|(id, _)| id.as_str())
+        .collect();
+    let deadline = Instant::now() + LISTING_TIMEOUT;
+    // A late list is no reason to fail the start.
+    while !missing.is_empty() && Instant::now() < deadline {
+        tokio::time::sleep(Duration::from_millis(250)).await;
+        let listed = api.get(&format!("/v1/shows?cinema_id={}&limit=200", venue.id)).await?;
+        missing.retain(|id| !super::items(&listed["items"]).any(|show| show["id"] == *id));
+    }
+    Ok(())
 }
 
 #[cfg(test)]

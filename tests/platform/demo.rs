@@ -14,8 +14,17 @@ use crate::world::{World, step, wait_until};
 
 const PATIENCE: Duration = Duration::from_secs(60);
 
-/// The moment at which `marquee up` prints its address: the README's purchase works, and the rest of the week follows.
+/// The moment at which `marquee up` prints its address: every cinema lists shows, the README's purchase works, and the rest of
+/// the week follows.
 pub async fn opening(world: Arc<World>) {
+    for region in world.run().gateways.keys() {
+        let visitor = world.gateway(region);
+        let cinemas = list(&visitor.get("/v1/cinemas").await.ok(200), "items");
+        for cinema in cinemas.iter().filter(|cinema| cinema["address"] != fixtures::ADDRESS) {
+            let shows = visitor.get(&format!("/v1/shows?cinema_id={}", text(cinema, "id"))).await.ok(200);
+            assert!(!list(&shows, "items").is_empty(), "{} lists no shows", cinema["name"]);
+        }
+    }
     crate::readme::readme(&world).await;
     let (eu, path) = (world.gateway("eu"), format!("/v1/shows?from={}", fixtures::in_hours(5 * 24)));
     let later_shows = async || list(&eu.get(&path).await.ok(200), "items").len();
