@@ -105,19 +105,25 @@ fn for_stranger(field: &'static str, typed: Option<&str>) -> Result<String, Prob
     if text::has_control(&line) || text::has_disruptive(&line) {
         return Err(Problem::invalid(field, "must not have control characters"));
     }
-    // Mail programs also make a link of a bare `name.tld`.
-    let folded = text::fold(&line);
-    let is_host = |around: &[u8]| {
-        around[2] == b'.'
-            && around[..2].iter().all(u8::is_ascii_alphanumeric)
-            && around[3..].iter().all(u8::is_ascii_alphabetic)
-    };
-    let has_path = |word: &str| word.split_once('.').is_some_and(|(_, rest)| rest.contains('/'));
-    if folded.contains("://") || folded.as_bytes().windows(5).any(is_host) || folded.split(' ').any(has_path)
-    {
+    if has_web_address(&line) {
         return Err(Problem::invalid(field, "must not have a web address; put a space after a full stop"));
     }
     Ok(line)
+}
+
+/// Mail programs also make a link of a bare `name.tld` or an IP address.
+fn has_web_address(line: &str) -> bool {
+    let folded = text::fold(line);
+    // Only letters with case count as a domain's ending: Chinese and Japanese put no space after a full stop.
+    let is_host = |around: &[char]| {
+        around[0].is_alphanumeric() && around[1] == '.' && around[2..].iter().all(|c| c.is_lowercase())
+    };
+    let is_ip = |number: &str| number.trim_matches('.').parse::<std::net::Ipv4Addr>().is_ok();
+    let has_path = |word: &str| word.split_once('.').is_some_and(|(_, rest)| rest.contains('/'));
+    folded.contains("://")
+        || folded.chars().collect::<Vec<_>>().windows(4).any(is_host)
+        || folded.split(|c: char| !c.is_ascii_digit() && c != '.').any(is_ip)
+        || folded.split(' ').any(has_path)
 }
 
 /// Order a gift card

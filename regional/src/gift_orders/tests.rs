@@ -138,7 +138,7 @@ async fn a_gift_order_names_its_invalid_field() {
     let (office, day) = with_cinema(BoxOffice::open_with(Some(&global)).await).await;
     let ann = office.sign_in("customer");
     let valid = json!({"amount": 25_000, "recipient_email": "ben@example.org", "sender_name": "A.J. Smith",
-                       "message": "For 24.12., e.g. with Dr. No... 🎬"});
+                       "message": "For 24.12., e.g. with Dr. No... 🎬 or 1.1.2027…enjoy 祝．楽しんで"});
     for (field, value) in [
         ("amount", json!(499)),
         ("amount", json!(25_001)),
@@ -147,6 +147,10 @@ async fn a_gift_order_names_its_invalid_field() {
         ("sender_name", json!(" ")),
         ("message", json!("see https://example")),
         ("message", json!("see prize.example")),
+        ("message", json!("see prize-4.example")),
+        ("message", json!("see приз.пример")),
+        ("message", json!("see 192.0.2.7.")),
+        ("sender_name", json!("x.example")),
         ("message", json!("x".repeat(301))),
     ] {
         let mut body = valid.clone();
