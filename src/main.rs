@@ -9,7 +9,16 @@ use clap::Parser;
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
+static CAPPED_JOBS: &[&capped::Job] = &[
+    &tables::UNPACK_WORKBOOK,
+    &papers::picture::MEASURE,
+    &papers::picture::REDUCE_POSTER,
+    &papers::picture::REDUCE_LOGO,
+    &global::REDRAW_LOGO,
+];
+
 fn main() -> std::process::ExitCode {
+    capped::enable(CAPPED_JOBS, &[]);
     let cli = cli::Cli::parse();
     if let Err(error) = common::clock::check() {
         return exit_code(Err(error.into()));

@@ -63,6 +63,7 @@ use tonic::transport::Server;
 use tonic::transport::server::TcpIncoming;
 
 pub use accounts::first_admin::has_admin;
+pub use companies::shop::REDRAW_LOGO;
 pub use config::{BootstrapAdmin, Config};
 pub use mail::MailConfig;
 pub use mail::letter::send_letter;

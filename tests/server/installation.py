@@ -60,7 +60,9 @@ class Api:
         headers = {"content-type": "application/json", "idempotency-key": str(uuid.uuid4())}
         if self.token:
             headers["authorization"] = f"Bearer {self.token}"
-        data = None if body is None else json.dumps(body).encode()
+        if isinstance(body, bytes):
+            headers["content-type"] = "application/octet-stream"
+        data = body if body is None or isinstance(body, bytes) else json.dumps(body).encode()
         try:
             response = HTTP.open(urllib.request.Request(self.url + path, data, headers, method=method), timeout=30)
         except urllib.error.HTTPError as error:

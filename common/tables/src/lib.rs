@@ -27,6 +27,7 @@ pub use self::columns::{Field, Kind};
 pub use self::report::{Change, Choice, Column, Format, Outcome, Question, Refusal, Report, RowReport};
 pub use self::row::Row;
 pub use self::table::{Table, read};
+pub use self::workbook::UNPACK_WORKBOOK;
 
 /// The size of an uploaded file, unless its route states another.
 pub const MAX_FILE_BYTES: usize = 8 * 1024 * 1024;

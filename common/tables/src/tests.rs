@@ -1,5 +1,9 @@
 //! Files as people save them.
 
+// Only Linux caps the memory.
+#[cfg(target_os = "linux")]
+mod hostile;
+
 use std::io::{Cursor, Write};
 
 use crate::*;
@@ -320,31 +324,6 @@ fn workbooks_give_the_same_rows() {
         film("Tin Sky", "2026-11-05", 9.0),
     ];
     assert_eq!(rows(&table(ods(&(lines.concat() + rest)))), CLEAN);
-}
-
-#[test]
-fn a_small_workbook_cannot_take_much_memory() {
-    let repeated_text = xlsx(&r#"<row><c t="s"><v>0</v></c></row>"#.repeat(3_000), &"x".repeat(30_000));
-    let repeated_cell = ods(
-        r#"<table:table-row table:number-rows-repeated="90000"><table:table-cell office:value-type="float" office:value="1"
-           table:number-columns-repeated="1000"/></table:table-row>"#,
-    );
-    let hiding = |inside: &str| {
-        ods(&format!(
-            r#"<table:table-row><table:table-cell office:value-type="string" table:number-columns-repeated="16384">{inside}
-               <text:p>{}</text:p></table:table-cell></table:table-row>"#,
-            "x".repeat(10_000)
-        ))
-    };
-    let hidden = ["<?x </table:table-row> ?>", "<table:table-cell/>", "</table:table-row>"].map(hiding);
-    for file in [repeated_text, repeated_cell].into_iter().chain(hidden) {
-        let problem = read(&file, FIELDS, 100, &Options::default()).err().unwrap();
-        assert!(problem.detail.contains("when it is unpacked"), "{}", problem.detail);
-    }
-    let cut = xlsx("", "")[..200].to_vec();
-    for file in [cut, zipped(&[("a.txt", "")]), b"\xd0\xcf\x11\xe0".to_vec()] {
-        assert_eq!(with(file, &Options::default()).err(), Some("unreadable-file"));
-    }
 }
 
 #[test]

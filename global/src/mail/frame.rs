@@ -10,7 +10,7 @@ use papers::{Brand, Picture};
 
 use crate::app::App;
 use crate::companies::shop;
-use crate::fault::{Fault, Result};
+use crate::fault::Result;
 
 static LOGOS: Cache = Cache::new();
 
@@ -45,9 +45,8 @@ async fn load(app: &App, company: Option<CompanyId>) -> Result<Frame> {
     let Some(shop) = shop::for_mail(&app.db().await?, company).await? else { return Ok(Frame::default()) };
     let logo = match (&shop.brand.logo, shop.logo) {
         (Some(logo), Some(file)) => {
-            let reduced =
-                async { tokio::task::spawn_blocking(move || Picture::logo(&file)).await.unwrap_or_default() };
-            LOGOS.get(logo.url.as_bytes(), async { Ok::<_, Fault>(reduced.await) }).await?
+            let reduced = async { tokio::task::spawn_blocking(move || Picture::logo(&file)).await? };
+            LOGOS.get(logo.url.as_bytes(), reduced).await.map_err(common::Problem::internal)?
         }
         _ => None,
     };

@@ -7,6 +7,7 @@ use std::collections::HashSet;
 use std::sync::Arc;
 
 use axum::extract::{Request, State};
+use capped::Turns;
 use common::authz::Authorized;
 use common::catalogue::Localized;
 use common::http::{Json, Query, read_body};
@@ -15,7 +16,7 @@ use common::{CompanyId, Problem};
 use http::{HeaderMap, StatusCode, header};
 use serde::Deserialize;
 use tables::{Options, Report};
-use tokio::sync::{Semaphore, mpsc};
+use tokio::sync::mpsc;
 
 use super::import_run::{Chunk, Run};
 use super::parse::List;
@@ -34,7 +35,7 @@ const CHUNK: usize = 500;
 const PARSED_AHEAD: usize = 2;
 
 /// Every manager can send workbooks, and unpacking one takes a processor and up to some hundred megabytes.
-static READERS: Semaphore = Semaphore::const_new(2);
+static READERS: Turns<Option<CompanyId>> = Turns::new(2);
 
 /// What the query has besides [`Options`].
 #[derive(Deserialize, utoipa::IntoParams)]
@@ -153,11 +154,7 @@ pub async fn import(
     let file = read_body(request, &()).await?;
 
     let today = common::clock::now().to_zoned(jiff::tz::TimeZone::system()).date();
-    let permit = READERS.acquire().await.map_err(Problem::internal)?;
-    let reading = tokio::task::spawn_blocking(move || {
-        let _permit = permit;
-        List::read(&file, max_rows, &options, place, today)
-    });
+    let reading = READERS.run(owner, move || List::read(&file, max_rows, &options, place, today));
     let list = Arc::new(reading.await.map_err(Problem::internal)??);
 
     let (sender, mut chunks) = mpsc::channel::<Chunk>(PARSED_AHEAD);

@@ -1,25 +1,19 @@
 //! The API of the imports.
 
 use axum::extract::{Request, State};
+use capped::Turns;
 use common::authz::Authorized;
 use common::http::{Json, Path, Query, read_body};
 use common::problem::ProblemDetails;
 use common::{CinemaId, Problem};
 use tables::{Field, Options, Report, Row, RowReport};
-use tokio::sync::Semaphore;
 
 use crate::app::App;
 use crate::cinemas::{self, model::Cinema};
 use crate::commands::{CallerContext, RequestOrigin};
 
 /// Reading a workbook takes a core and much memory, so a process reads few at once.
-pub(super) struct Readers(Semaphore);
-
-impl Default for Readers {
-    fn default() -> Self {
-        Self(Semaphore::new(2))
-    }
-}
+static READERS: Turns<CinemaId> = Turns::new(2);
 
 /// A file that is being imported.
 pub(super) struct Import {
@@ -40,8 +34,7 @@ impl Import {
         let cinema = cinemas::find(app, cinema).await?;
         let file = read_body(request, &()).await?;
         let caller = (!options.is_dry_run()).then_some(caller);
-        let _turn = app.state::<Readers>().0.acquire().await.map_err(Problem::internal)?;
-        let read = tokio::task::spawn_blocking(move || {
+        let read = READERS.run(cinema.id, move || {
             let table = tables::read(&file, fields, max_rows, &options)?;
             let mut report = table.report();
             let rows: Vec<Row> =

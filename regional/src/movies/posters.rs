@@ -2,13 +2,14 @@
 //! those of the shared catalogue, so a role for one company changes only the posters of that company's own films. The
 //! other regions serve copies from the region's journal.
 //!
-//! An upload is not decoded. The service derives the media type from the first bytes and accepts only formats that
+//! An upload is stored as it is. The service derives the media type from the first bytes and accepts only formats that
 //! cannot contain scripts. A poster's URL contains the digest of the image, so clients can cache it without a limit.
 
 use std::collections::HashMap;
 
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
+use capped::{Failure, Turns};
 use common::authz::Authorized;
 use common::http::{Json, Path};
 use common::problem::ProblemDetails;
@@ -31,7 +32,7 @@ pub const MAX_BYTES: usize = 512 * 1024;
 #[derive(serde::Deserialize, utoipa::ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NewPoster {
-    /// A JPEG, PNG or WebP file of at most 512 KiB, in base64. The web pages display it in the ratio 2:3.
+    /// A JPEG, PNG or WebP file of at most 512 KiB and 67 million pixels, in base64. The web pages display it in the ratio 2:3.
     #[schema(
         max_length = 699052,
         example = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGNoAAAAggCBd81ytgAAAABJRU5ErkJggg=="
@@ -65,6 +66,16 @@ impl NewPoster {
         let media_type = media_type(&image).ok_or_else(|| invalid("must be a JPEG, PNG or WebP file"))?;
         Ok((image, media_type))
     }
+}
+
+async fn require_within_caps(user: Option<common::UserId>, image: Vec<u8>) -> Result<(), Problem> {
+    static TURNS: Turns<Option<common::UserId>> = Turns::new(1);
+    let measured = TURNS.run(user, move || papers::picture::MEASURE.run(&image)).await;
+    measured.map_err(Problem::internal)?.map(drop).map_err(|failure| match failure {
+        Failure::Refused(reason) => Problem::invalid("image", reason),
+        Failure::Exceeded => Problem::invalid("image", "needs too much memory or time when it is unpacked"),
+        Failure::Unavailable(error) => Problem::internal(error),
+    })
 }
 
 fn url(region: &RegionName, digest: &[u8]) -> String {
@@ -143,6 +154,7 @@ pub async fn set(
     let (image, media_type) = new.checked()?;
     super::find(&app, id).await?.ok_or_else(|| Problem::not_found("movie"))?;
     let poster = Poster { poster_url: url(app.region(), &Sha256::digest(&image)) };
+    require_within_caps(authorized.user(), image).await?;
     let record = PosterRecord { movie_id: id, media_type: media_type.into(), image: new.image };
     let line =
         Line::new(app.region(), authorized.user(), origin.address_text(), "poster.set", id.to_string());

@@ -2,19 +2,21 @@
 
 use std::sync::Arc;
 
+use capped::Turns;
 use common::{CinemaId, MovieId, Problem, RegionName};
 use papers::picture::Cache;
 use papers::{Brand, Picture};
 use show::Created;
-use tokio::sync::Semaphore;
 
 use crate::app::App;
 use crate::brands;
 use crate::movies::posters;
 
 static PICTURES: Cache = Cache::new();
-/// Drawing takes at most one core from the sales, and the memory of one decoded image.
-static TURN: Semaphore = Semaphore::const_new(1);
+/// Drawing takes at most one core from the sales.
+static DRAWING: Turns<()> = Turns::new(1);
+/// Pictures have their own queue, so that a slow one delays no ticket whose pictures are ready.
+static REDUCING: Turns<String> = Turns::new(1);
 
 pub(super) struct Look {
     pub brand: Brand,
@@ -34,12 +36,12 @@ impl Look {
 
 async fn brand(app: &App, cinema: CinemaId) -> Result<Option<Brand>, Problem> {
     let Some(brand) = brands::of_cinema(app, cinema).await? else { return Ok(None) };
-    let reduced = async {
-        let file = brands::logo(app, brand.company_id).await?;
-        Ok::<_, Problem>(draw(move || Picture::logo(&file?)).await.unwrap_or_default())
-    };
     let logo = match &brand.logo {
-        Some(logo) => PICTURES.get(logo.url.as_bytes(), reduced).await?,
+        Some(logo) => {
+            let reduced =
+                async { reduce(Picture::logo, &logo.url, brands::logo(app, brand.company_id).await?).await };
+            PICTURES.get(logo.url.as_bytes(), reduced).await?
+        }
         None => None,
     };
     // A region does not know the platform's public address.
@@ -52,16 +54,24 @@ pub async fn poster(app: &App, region: &RegionName, movie: MovieId) -> Result<Op
     let Some(url) = posters::urls(app, region, &[movie]).await?.remove(&movie) else { return Ok(None) };
     let reduced = async {
         let file = posters::image(app, region, movie).await?;
-        Ok(draw(move || Picture::poster(&file?)).await.unwrap_or_default())
+        reduce(Picture::poster, &url, file).await
     };
     PICTURES.get(url.as_bytes(), reduced).await
 }
 
+async fn reduce(
+    how: fn(&[u8]) -> std::io::Result<Option<Picture>>,
+    url: &str,
+    file: Option<Vec<u8>>,
+) -> Result<Option<Picture>, Problem> {
+    let Some(file) = file else { return Ok(None) };
+    REDUCING
+        .run(url.to_owned(), move || how(&file))
+        .await
+        .map_err(Problem::internal)?
+        .map_err(Problem::internal)
+}
+
 pub(super) async fn draw<T: Send + 'static>(job: impl FnOnce() -> T + Send + 'static) -> Result<T, Problem> {
-    let turn = TURN.acquire().await.map_err(Problem::internal)?;
-    let held = move || {
-        let _turn = turn;
-        job()
-    };
-    tokio::task::spawn_blocking(held).await.map_err(Problem::internal)
+    DRAWING.run((), job).await.map_err(Problem::internal)
 }

@@ -113,7 +113,7 @@ pub async fn replace(
     if confirms && !authorized.may(None, "company", "create") {
         return Err(Problem::forbidden().into());
     }
-    let settings = checked(settings).await?;
+    let settings = checked(id, settings).await?;
     let mut db = app.db().await?;
     let tx = db.transaction().await?;
     feed::store::lock(&tx).await?;
@@ -145,12 +145,14 @@ pub async fn replace(
     Ok(with_etag(StatusCode::OK, shop.version, &Shop::new(id, shop)))
 }
 
+static LOGOS: capped::Turns<CompanyId> = capped::Turns::new(1);
+
 /// The settings as they are stored.
-async fn checked(settings: ShopSettings) -> Result<ShopSettings> {
+async fn checked(company: CompanyId, settings: ShopSettings) -> Result<ShopSettings> {
     let mut settings = settings.normalized();
     reject_invalid_fields(settings.errors())?;
     if let Some(file) = settings.logo.take() {
-        let drawn = tokio::task::spawn_blocking(move || logo::redrawn(&file)).await;
+        let drawn = LOGOS.run(company, move || logo::redrawn(&file)).await;
         settings.logo = Some(drawn.map_err(|_| Problem::internal("the logo was not drawn"))??);
     }
     Ok(settings)

@@ -5,6 +5,7 @@
 
 use std::io::Cursor;
 
+use capped::{Failure, Job};
 use common::Problem;
 use data_encoding::BASE64;
 
@@ -14,6 +15,10 @@ const LIGHT_PLATE: [u8; 3] = [255; 3];
 const DARK_PLATE: [u8; 3] = [0x14, 0x14, 0x1c];
 /// The mean brightness, of 255, from which a logo would fade on white.
 const BRIGHT: u64 = 180;
+
+pub static REDRAW_LOGO: Job = Job::new("redraw a logo", 64, |file| {
+    Picture::read(file)?.on_plate().map_err(|_| "cannot be written as a PNG file".into())
+});
 
 struct Picture {
     width: usize,
@@ -36,7 +41,11 @@ fn within_limit(file: Vec<u8>) -> Result<Vec<u8>, Problem> {
 /// Takes and returns base64. Its own result comes back unchanged.
 pub fn redrawn(base64: &str) -> Result<String, Problem> {
     let file = within_limit(BASE64.decode(base64.as_bytes()).map_err(|_| invalid("must be base64"))?)?;
-    let file = Picture::read(&file)?.on_plate().map_err(|_| invalid("cannot be written as a PNG file"))?;
+    let file = REDRAW_LOGO.run(&file).map_err(|failure| match failure {
+        Failure::Refused(reason) => invalid(&reason),
+        Failure::Exceeded => invalid("needs too much memory or time when it is unpacked"),
+        Failure::Unavailable(error) => Problem::internal(error),
+    })?;
     Ok(BASE64.encode(&within_limit(file)?))
 }
 
@@ -46,19 +55,19 @@ pub fn size(file: &[u8]) -> Option<(u32, u32)> {
 }
 
 impl Picture {
-    fn read(file: &[u8]) -> Result<Self, Problem> {
-        let unreadable = || invalid("must be a complete PNG file");
-        let (width, height) = size(file).ok_or_else(unreadable)?;
+    fn read(file: &[u8]) -> Result<Self, &'static str> {
+        let unreadable = "must be a complete PNG file";
+        let (width, height) = size(file).ok_or(unreadable)?;
         if width.max(height) as usize > MAX_SIDE {
-            return Err(invalid("must be at most 1,024 pixels wide and high"));
+            return Err("must be at most 1,024 pixels wide and high");
         }
         let mut decoder = png::Decoder::new(Cursor::new(file));
         decoder.set_transformations(png::Transformations::normalize_to_color8());
         decoder.set_ignore_text_chunk(true);
         decoder.set_ignore_iccp_chunk(true);
-        let mut reader = decoder.read_info().map_err(|_| unreadable())?;
-        let mut bytes = vec![0; reader.output_buffer_size().ok_or_else(unreadable)?];
-        let frame = reader.next_frame(&mut bytes).map_err(|_| unreadable())?;
+        let mut reader = decoder.read_info().map_err(|_| unreadable)?;
+        let mut bytes = vec![0; reader.output_buffer_size().ok_or(unreadable)?];
+        let frame = reader.next_frame(&mut bytes).map_err(|_| unreadable)?;
         let samples = bytes[..frame.buffer_size()].chunks_exact(frame.color_type.samples());
         let pixels = samples.map(|pixel| match *pixel {
             [grey] => [grey, grey, grey, 255],

@@ -9,6 +9,7 @@ mod logo;
 mod settings;
 mod store;
 
+pub use self::logo::REDRAW_LOGO;
 pub use self::store::{changed_after, for_mail};
 
 /// What a mail needs of a shop. The addresses are bare and valid.
