@@ -131,10 +131,47 @@ fn describe(error: &figment::Error) -> String {
         Kind::UnknownField(name, _) if field.ends_with(name.as_str()) => not_known(&field),
         Kind::UnknownField(name, _) => not_known(name),
         Kind::UnknownVariant(_, valid) => format!("`{field}` must be one of: {}", valid.join(", ")),
-        Kind::InvalidType(_, wanted) => format!("`{field}` has the wrong type: expected {wanted}"),
-        Kind::InvalidValue(_, wanted) => format!("`{field}` has an invalid value: expected {wanted}"),
+        Kind::InvalidType(found, wanted) => {
+            format!(
+                "`{field}` has the wrong type: expected {}{}",
+                in_plain_words(wanted),
+                advice_on_quotes(found, wanted)
+            )
+        }
+        Kind::InvalidValue(_, wanted) => {
+            format!("`{field}` has an invalid value: expected {}", in_plain_words(wanted))
+        }
         Kind::Message(message) => format!("`{field}`: {message}"),
         _ => format!("`{field}` cannot be read"),
+    }
+}
+
+/// Serde names Rust's types.
+fn in_plain_words(wanted: &str) -> String {
+    let least = u8::from(wanted.starts_with("a nonzero "));
+    match wanted.trim_start_matches("a nonzero ") {
+        "u8" => format!("a whole number from {least} to {}", u8::MAX),
+        "u16" => format!("a whole number from {least} to {}", u16::MAX),
+        "u32" => format!("a whole number from {least} to {}", u32::MAX),
+        "u64" | "usize" => format!("a whole number of at least {least}"),
+        "i16" | "i32" | "i64" => "a whole number".into(),
+        "f32" | "f64" => "a number".into(),
+        "a boolean" => "true or false".into(),
+        "a sequence" => "a list in square brackets".into(),
+        other if other == "a map" || other.starts_with("struct ") => "a table of settings".into(),
+        other => other.into(),
+    }
+}
+
+fn advice_on_quotes(found: &figment::error::Actual, wanted: &str) -> &'static str {
+    match found {
+        figment::error::Actual::Str(_)
+            if wanted == "a boolean" || in_plain_words(wanted).contains("number") =>
+        {
+            ", without quotes"
+        }
+        _ if wanted.ends_with("string") => ", in quotes",
+        _ => "",
     }
 }
 
@@ -145,6 +182,10 @@ pub fn one_or_list<'a>(one: &'a str, list: &'a [String]) -> Vec<&'a str> {
 
 /// Checks that every service needs.
 pub mod check {
+    /// The remedy for a URL with a password that does not parse.
+    pub const ESCAPING: &str =
+        "in the user and the password, write # as %23, / as %2F, ? as %3F, @ as %40 and % as %25";
+
     /// Each address delays the attempt at the next one.
     const MAX_URLS: usize = 16;
 

@@ -52,6 +52,9 @@ class Serve(InstallationTest):
     def test_mistakes_are_named_and_nothing_is_overwritten(self):
         for flags, message in [
             (["--smtp-url", "mail.example"], "`mail.smtp_url` must be a URL"),
+            (["--smtp-url", "smtps://box:pa#ss@mail.example"], "write # as %23"),
+            (["--smtp-url", "smtps://box@cinema.example:2024#x@mail.example"], "write # as %23"),
+            (["--smtp-url", "smtps://box:2024/x@mail.example"], "/ as %2F"),
             (["--stripe-key", "pk_live_1"], "`stripe`: `secret_key` must be"),
             (["--postgres-url", "db.example"], "`postgres_url` must have the form"),
         ]:

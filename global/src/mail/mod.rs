@@ -67,7 +67,8 @@ impl MailConfig {
             problems.push("`mail.folder` and `mail.smtp_url`: set only one of them".to_owned());
         }
         if !self.smtp_url.reveal().is_empty() && smtp::Server::new(self.smtp_url.reveal(), "").is_none() {
-            problems.push("`mail.smtp_url` must be a URL such as smtp://host:25 or smtps://host".to_owned());
+            let escaping = common::config::check::ESCAPING;
+            problems.push(format!("`mail.smtp_url` must be a URL such as smtp://host:25 or smtps://user:password@host; {escaping}"));
         }
         if self.sender().is_none() {
             problems.push("`mail.from` must be an address such as Marquee <no-reply@example.org>".to_owned());

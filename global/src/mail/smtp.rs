@@ -59,6 +59,14 @@ impl Server {
     /// `None` for an invalid URL. `EHLO` sends the URL's path, or else `domain`.
     pub fn new(url: &str, domain: &str) -> Option<Self> {
         let url = Url::parse(url).ok()?;
+        // A bare #, / or ? in the password ends the host early, and mails would go to another server.
+        if [Some(url.path()), url.query(), url.fragment()]
+            .into_iter()
+            .flatten()
+            .any(|part| part.contains('@'))
+        {
+            return None;
+        }
         let tls = url.query_pairs().find(|(name, _)| name == "tls").map(|(_, value)| value);
         let (encryption, port) = match (url.scheme(), tls.as_deref()) {
             ("smtp", None) => (Encryption::None, SMTP_PORT),
