@@ -33,10 +33,7 @@ fn ignored<C: Config>(file: &Path) -> Vec<String> {
 
 #[test]
 fn every_earlier_release_has_a_sample_with_valid_configuration_files() {
-    // The newest version has a sample once it is released.
-    let is_released =
-        |version: &u32| *version < NEWEST || folder().join(format!("releases/{version}")).exists();
-    for version in (OLDEST..=NEWEST).filter(is_released) {
+    for version in OLDEST..NEWEST {
         let file = |name: &str| folder().join(format!("releases/{version}/config/{name}.toml"));
         let ignored = [
             ignored::<global::Config>(&file("global")),

@@ -1,8 +1,6 @@
 //! The program starts on what each earlier release stored, and serves that release's client. A script does this, because
 //! the clock of a process cannot be set to a sample's time once it runs, and because it shares its code with the recorder.
 
-use std::path::Path;
-
 use common::version::{NEWEST, OLDEST};
 use tokio::process::Command;
 
@@ -13,11 +11,7 @@ const REPLAY: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../compat/replay.py")
 
 pub async fn walk() {
     let mut faults = String::new();
-    // The newest version has a sample once it is released.
-    let is_released = |version: &u32| {
-        *version < NEWEST || Path::new(REPLAY).with_file_name(format!("releases/{version}")).exists()
-    };
-    for version in (OLDEST..=NEWEST).filter(is_released) {
+    for version in OLDEST..NEWEST {
         step(&format!("the data and the client of version {version}"));
         let mut replay = Command::new("python3");
         let ran = replay.args(["-B", REPLAY, &version.to_string()]).arg(program()).output().await.unwrap();

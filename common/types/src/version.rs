@@ -6,11 +6,12 @@
 //! | 1 | |
 //! | 2 | terms of sale, exchanges, gift cards and vouchers; regions that join and leave |
 //! | 3 | rebuilding a lost registry; refunds by line, owed cash, vouchers that follow their order, more terms of sale |
+//! | 4 | limits on unpaid seats for each person; sealed ticket codes in waiting mails |
 
 /// The oldest version at which this program runs.
 pub const OLDEST: u32 = 1;
 /// The newest version that this program reads.
-pub const NEWEST: u32 = 3;
+pub const NEWEST: u32 = 4;
 
 /// The revision of the regions' read models. Raise it whenever the same journal must give other rows: each region then
 /// rebuilds those of all shows by itself. 1 has receipts, sellers and owed money; 2 has movements.

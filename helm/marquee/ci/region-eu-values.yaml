@@ -14,7 +14,7 @@ globalGrpcUrls:
   - http://global.us.internal.example:8081
   - http://global.ap.internal.example:8081
 peerTls: { issuer: { name: marquee, kind: ClusterIssuer } }
-image: { repository: registry.example/marquee, tag: "0.3.0" }
+image: { repository: registry.example/marquee, tag: "0.4.0" }
 imagePullSecrets: [{ name: registry }]
 postgres: { existingSecret: eu-db-app, key: uri, caSecret: postgres-ca }
 redis: { existingSecret: eu-redis, key: url, caSecret: redis-ca }
