@@ -32,6 +32,8 @@ pub enum Channel {
     GiftMail,
     /// Invitations to a team.
     InvitationMail,
+    /// Alerts about new devices. Their recipient is a company.
+    DeviceMail,
     /// Mails with which a manager tries the set-up.
     TestMail,
     Sms,
@@ -63,6 +65,7 @@ impl Channel {
             Self::OrderMail => "order",
             Self::LinksMail => "links",
             Self::InvitationMail => "invitation",
+            Self::DeviceMail => "device",
             Self::GiftMail => "gift",
             Self::TestMail => "test",
             Self::Sms => "sms",
@@ -94,6 +97,10 @@ impl Channel {
                 account: allowance(50, 300.0),
                 network: allowance(100, 120.0),
             },
+            Self::DeviceMail => {
+                let limit = allowance(30, 600.0);
+                Limits { recipient: limit, account: limit, network: limit }
+            }
             Self::Sms => Limits {
                 recipient: allowance(4, 3600.0),
                 account: allowance(6, 3600.0),
@@ -241,6 +248,7 @@ fn too_many(channel: Channel, pause: Duration) -> Problem {
         | Channel::LinksMail
         | Channel::TestMail
         | Channel::InvitationMail
+        | Channel::DeviceMail
         | Channel::GiftMail
         | Channel::FreeOrderMail => "too many mails were requested; wait before you request another",
     };

@@ -8,6 +8,7 @@ use std::collections::HashMap;
 use std::time::Duration;
 
 use common::authz::RoleGrant;
+use common::authz::device::pins_of;
 use common::proto::feed::customers_client::CustomersClient;
 use common::proto::feed::{self, DescribeCustomersRequest};
 use common::seal::SealingKey;
@@ -35,6 +36,8 @@ pub struct Cashier {
     /// `None` for a deleted account.
     pub name: Option<String>,
     pub roles: Vec<RoleGrant>,
+    /// When all its sessions were last ended; 0 if never.
+    pub pins_ended_at_ms: i64,
     sealed_key: Option<Vec<u8>>,
 }
 
@@ -84,14 +87,23 @@ pub async fn names(app: &App, users: &[UserId]) -> Result<HashMap<UserId, String
 
 async fn stored(app: &App, users: &[UserId]) -> Result<HashMap<UserId, Cashier>, Problem> {
     let ids: Vec<Uuid> = users.iter().map(|user| user.0).collect();
-    let select = "SELECT user_id, name, roles, version, pin_key FROM cashiers WHERE user_id = ANY($1)";
+    let select = "SELECT user_id, name, roles, version, pin_key, pins_ended_at_ms FROM cashiers WHERE user_id = ANY($1)";
     let rows = app.db().await?.query(select, &[&ids]).await.map_err(db_failed)?;
-    let is_current = |row: &&Row| !app.authority.is_outdated(UserId(row.get("user_id")), row.get("version"));
+    let is_current = |row: &&Row| {
+        let user = UserId(row.get("user_id"));
+        !app.authority.is_outdated(user, row.get("version"))
+            && !app.authority.is_outdated(pins_of(user), row.get("pins_ended_at_ms"))
+    };
     let cashier = |row: &Row| {
         let Json(roles) = row.try_get("roles").map_err(db_failed)?;
         Ok((
             UserId(row.get("user_id")),
-            Cashier { name: row.get("name"), roles, sealed_key: row.get("pin_key") },
+            Cashier {
+                name: row.get("name"),
+                roles,
+                pins_ended_at_ms: row.get("pins_ended_at_ms"),
+                sealed_key: row.get("pin_key"),
+            },
         ))
     };
     rows.iter().filter(is_current).map(cashier).collect()
@@ -109,14 +121,17 @@ async fn ask(app: &App, users: &[UserId]) -> Option<HashMap<UserId, feed::Cashie
     Some(found)
 }
 
-/// The order keeps two processes from waiting for each other's rows.
+/// The order keeps two processes from waiting for each other's rows. A late answer, or one of a restored `global`, brings
+/// no PIN back.
 const KEEP: &str = "
-INSERT INTO cashiers (user_id, name, roles, version, pin_key, asked_at)
-SELECT id, name, roles::jsonb, version, pin_key, $6
-  FROM unnest($1::uuid[], $2::text[], $3::text[], $4::bigint[], $5::bytea[]) AS a (id, name, roles, version, pin_key)
+INSERT INTO cashiers (user_id, name, roles, version, pin_key, pins_ended_at_ms, asked_at)
+SELECT id, name, roles::jsonb, version, pin_key, ended, $7
+  FROM unnest($1::uuid[], $2::text[], $3::text[], $4::bigint[], $5::bytea[], $6::bigint[])
+       AS a (id, name, roles, version, pin_key, ended)
  ORDER BY id
     ON CONFLICT (user_id) DO UPDATE SET name = excluded.name, roles = excluded.roles, version = excluded.version,
-                                        pin_key = excluded.pin_key, asked_at = excluded.asked_at";
+       pin_key = excluded.pin_key, asked_at = excluded.asked_at,
+       pins_ended_at_ms = greatest(cashiers.pins_ended_at_ms, excluded.pins_ended_at_ms)";
 
 async fn renew(app: &App, users: &[UserId]) -> Result<(), Problem> {
     let (answer, master) = (ask(app, users).await.ok_or_else(global_away)?, master_key(app)?);
@@ -126,7 +141,10 @@ async fn renew(app: &App, users: &[UserId]) -> Result<(), Problem> {
     let roles: Vec<_> = accounts().map(|one| one.map_or("[]", |one| one.roles.as_str())).collect();
     let versions: Vec<_> = accounts().map(|one| one.map_or(i64::MAX, |one| one.version)).collect();
     let keys: Vec<_> = accounts().map(|one| one.map(|one| master.seal(PIN_KEY, &one.pin_key))).collect();
-    let kept = app.db().await?.execute(KEEP, &[&ids, &names, &roles, &versions, &keys, &clock::now()]).await;
+    let now = clock::now();
+    let ends: Vec<_> =
+        accounts().map(|one| one.map_or(now.as_millisecond(), |one| one.pins_ended_at_ms)).collect();
+    let kept = app.db().await?.execute(KEEP, &[&ids, &names, &roles, &versions, &keys, &ends, &now]).await;
     kept.map(drop).map_err(db_failed)
 }
 

@@ -6,7 +6,7 @@
 use std::path::{Path, PathBuf};
 
 const SHARED: &str = "problems config providers projection_queue metrics origin outage contacts app stand_in commands forward record_kinds \
-     feature audit journals";
+     feature audit creators journals";
 const FEATURES: &str = "records companies movies cinemas brands restores rights halls price_cards shows seating programme hall_removal sales payments rebuild reports cashiers shifts reservations waiting \
                         exchanges gift_codes baskets gift_orders own_data tickets door imports guests devices operators notices events projection global_feed search_keys";
 const TOP: &str = "means master_key wiring api service lib";

@@ -84,6 +84,8 @@ pub async fn new_company(world: &World, admin: &Client) -> String {
 /// A new account with this one grant, signed in at the gateway of `region`.
 pub async fn new_member(world: &World, admin: &Client, region: &str, grant: Value) -> Person {
     let mut person = world.customer(region).await;
+    // Making an owner needs a recent sign-in.
+    let admin = if grant["role"] == "owner" { world.staff("admin", None).await } else { admin.clone() };
     let put = admin.request(Method::PUT, &format!("/v1/users/{}/roles", person.id)).json(json!([grant]));
     // `global` accepts a scoped grant only when a region has told it the platform's version.
     let response = wait_until("the role to be granted", PATIENCE, async || {

@@ -267,6 +267,22 @@ pub struct GetCompanyRequest {
     pub company_id: ::prost::alloc::string::String,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct CopyFilmsRequest {
+    /// must match the caller's certificate
+    #[prost(string, tag = "1")]
+    pub region: ::prost::alloc::string::String,
+    #[prost(string, tag = "2")]
+    pub company_id: ::prost::alloc::string::String,
+    #[prost(string, repeated, tag = "3")]
+    pub movie_ids: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+}
+/// One id for each of the request. A film that needs no copy, or no longer exists, has its own id.
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct CopiedFilms {
+    #[prost(string, repeated, tag = "1")]
+    pub movie_ids: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct DescribeCustomersRequest {
     #[prost(string, repeated, tag = "1")]
     pub user_ids: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
@@ -275,6 +291,8 @@ pub struct DescribeCustomersRequest {
 pub struct DescribedCustomers {
     #[prost(message, repeated, tag = "1")]
     pub customers: ::prost::alloc::vec::Vec<Customer>,
+    #[prost(string, repeated, tag = "2")]
+    pub erased_ids: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Customer {
@@ -289,6 +307,9 @@ pub struct Customer {
     pub phone: ::prost::alloc::string::String,
     #[prost(bool, tag = "5")]
     pub email_verified: bool,
+    /// when a guest last changed the address; 0: never
+    #[prost(int64, tag = "6")]
+    pub corrected_at_micros: i64,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct DescribedCashiers {
@@ -310,6 +331,25 @@ pub struct Cashier {
     /// 32 bytes; secret
     #[prost(bytes = "bytes", tag = "5")]
     pub pin_key: ::prost::bytes::Bytes,
+    /// unix time; PINs from before are void
+    #[prost(int64, tag = "6")]
+    pub pins_ended_at_ms: i64,
+}
+#[derive(Clone, PartialEq, ::prost::Message)]
+pub struct DescribedCreators {
+    #[prost(message, repeated, tag = "1")]
+    pub creators: ::prost::alloc::vec::Vec<Creator>,
+}
+#[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Creator {
+    /// the id of what was added
+    #[prost(string, tag = "1")]
+    pub target: ::prost::alloc::string::String,
+    /// an account or an API key
+    #[prost(string, optional, tag = "2")]
+    pub user_id: ::core::option::Option<::prost::alloc::string::String>,
+    #[prost(string, optional, tag = "3")]
+    pub name: ::core::option::Option<::prost::alloc::string::String>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct FindCustomersRequest {
@@ -908,6 +948,28 @@ pub mod companies_client {
                 .insert(GrpcMethod::new("marquee.feed.v1.Companies", "GetCompany"));
             self.inner.unary(req, path, codec).await
         }
+        /// Gives a company its own copies of at most 100 films. RESOURCE_EXHAUSTED if it has no room for them.
+        pub async fn copy_films(
+            &mut self,
+            request: impl tonic::IntoRequest<super::CopyFilmsRequest>,
+        ) -> std::result::Result<tonic::Response<super::CopiedFilms>, tonic::Status> {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/marquee.feed.v1.Companies/CopyFilms",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("marquee.feed.v1.Companies", "CopyFilms"));
+            self.inner.unary(req, path, codec).await
+        }
     }
 }
 /// Generated server implementations.
@@ -933,6 +995,11 @@ pub mod companies_server {
             &self,
             request: tonic::Request<super::GetCompanyRequest>,
         ) -> std::result::Result<tonic::Response<super::Company>, tonic::Status>;
+        /// Gives a company its own copies of at most 100 films. RESOURCE_EXHAUSTED if it has no room for them.
+        async fn copy_films(
+            &self,
+            request: tonic::Request<super::CopyFilmsRequest>,
+        ) -> std::result::Result<tonic::Response<super::CopiedFilms>, tonic::Status>;
     }
     #[derive(Debug)]
     pub struct CompaniesServer<T> {
@@ -1085,6 +1152,51 @@ pub mod companies_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = GetCompanySvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/marquee.feed.v1.Companies/CopyFilms" => {
+                    #[allow(non_camel_case_types)]
+                    struct CopyFilmsSvc<T: Companies>(pub Arc<T>);
+                    impl<
+                        T: Companies,
+                    > tonic::server::UnaryService<super::CopyFilmsRequest>
+                    for CopyFilmsSvc<T> {
+                        type Response = super::CopiedFilms;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::CopyFilmsRequest>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as Companies>::copy_films(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = CopyFilmsSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(
@@ -1305,6 +1417,31 @@ pub mod customers_client {
                 .insert(GrpcMethod::new("marquee.feed.v1.Customers", "Cashiers"));
             self.inner.unary(req, path, codec).await
         }
+        /// Completes who has added devices and schedules, in the same order. INVALID_ARGUMENT for more than 2,000.
+        pub async fn creators(
+            &mut self,
+            request: impl tonic::IntoRequest<super::DescribedCreators>,
+        ) -> std::result::Result<
+            tonic::Response<super::DescribedCreators>,
+            tonic::Status,
+        > {
+            self.inner
+                .ready()
+                .await
+                .map_err(|e| {
+                    tonic::Status::unknown(
+                        format!("Service was not ready: {}", e.into()),
+                    )
+                })?;
+            let codec = tonic_prost::ProstCodec::default();
+            let path = http::uri::PathAndQuery::from_static(
+                "/marquee.feed.v1.Customers/Creators",
+            );
+            let mut req = request.into_request();
+            req.extensions_mut()
+                .insert(GrpcMethod::new("marquee.feed.v1.Customers", "Creators"));
+            self.inner.unary(req, path, codec).await
+        }
     }
 }
 /// Generated server implementations.
@@ -1339,6 +1476,14 @@ pub mod customers_server {
             request: tonic::Request<super::DescribeCustomersRequest>,
         ) -> std::result::Result<
             tonic::Response<super::DescribedCashiers>,
+            tonic::Status,
+        >;
+        /// Completes who has added devices and schedules, in the same order. INVALID_ARGUMENT for more than 2,000.
+        async fn creators(
+            &self,
+            request: tonic::Request<super::DescribedCreators>,
+        ) -> std::result::Result<
+            tonic::Response<super::DescribedCreators>,
             tonic::Status,
         >;
     }
@@ -1540,6 +1685,51 @@ pub mod customers_server {
                     let inner = self.inner.clone();
                     let fut = async move {
                         let method = CashiersSvc(inner);
+                        let codec = tonic_prost::ProstCodec::default();
+                        let mut grpc = tonic::server::Grpc::new(codec)
+                            .apply_compression_config(
+                                accept_compression_encodings,
+                                send_compression_encodings,
+                            )
+                            .apply_max_message_size_config(
+                                max_decoding_message_size,
+                                max_encoding_message_size,
+                            );
+                        let res = grpc.unary(method, req).await;
+                        Ok(res)
+                    };
+                    Box::pin(fut)
+                }
+                "/marquee.feed.v1.Customers/Creators" => {
+                    #[allow(non_camel_case_types)]
+                    struct CreatorsSvc<T: Customers>(pub Arc<T>);
+                    impl<
+                        T: Customers,
+                    > tonic::server::UnaryService<super::DescribedCreators>
+                    for CreatorsSvc<T> {
+                        type Response = super::DescribedCreators;
+                        type Future = BoxFuture<
+                            tonic::Response<Self::Response>,
+                            tonic::Status,
+                        >;
+                        fn call(
+                            &mut self,
+                            request: tonic::Request<super::DescribedCreators>,
+                        ) -> Self::Future {
+                            let inner = Arc::clone(&self.0);
+                            let fut = async move {
+                                <T as Customers>::creators(&inner, request).await
+                            };
+                            Box::pin(fut)
+                        }
+                    }
+                    let accept_compression_encodings = self.accept_compression_encodings;
+                    let send_compression_encodings = self.send_compression_encodings;
+                    let max_decoding_message_size = self.max_decoding_message_size;
+                    let max_encoding_message_size = self.max_encoding_message_size;
+                    let inner = self.inner.clone();
+                    let fut = async move {
+                        let method = CreatorsSvc(inner);
                         let codec = tonic_prost::ProstCodec::default();
                         let mut grpc = tonic::server::Grpc::new(codec)
                             .apply_compression_config(

@@ -23,6 +23,7 @@ use super::{confirm, grants, key_rights, store};
 use crate::app::App;
 use crate::audit::{self, parse_cursor};
 use crate::client::Client;
+use crate::companies::cinemas;
 use crate::db;
 use crate::fault::Result;
 use crate::feed;
@@ -130,6 +131,7 @@ pub async fn create(
     let claims = &authorized.actor()?.claims;
     let creator = claims.sub;
     let name = text::clean(&new.name);
+    cinemas::wait_for(&app, new.roles.iter().filter_map(|grant| grant.cinema_id).collect()).await?;
     let rules = load(&app.db().await?).await?;
     let errors = grants::complete(&app, &app.db().await?, &rules, &mut new.roles, &[]).await?;
     let mut errors = grants::in_field("roles", errors);
@@ -216,6 +218,8 @@ pub enum ApiKeyStatus {
 pub struct ListedApiKey {
     #[serde(flatten)]
     pub api_key: ApiKey,
+    /// Of the account or the key `created_by`; `null` once that account is deleted.
+    pub created_by_name: Option<String>,
     pub status: ApiKeyStatus,
     /// Those of `roles` that its tokens get now.
     pub roles_in_force: Vec<RoleGrant>,
@@ -242,7 +246,9 @@ pub async fn list(
     let rows = db::rows(&db, &sql, &[&reach.parameter(), &before, &(limit + 1)]).await?;
     let rules = load(&db).await?;
     let (policy, mut keys) = (rules.compile(0).await?, Vec::new());
-    for row in &rows {
+    let known = rows.iter().map(from_row).map(|key| (key.id.to_string(), Some(key.created_by))).collect();
+    let creators = audit::creators::of(&db, known).await?;
+    for (row, (_, created_by_name)) in rows.iter().zip(creators) {
         let api_key = from_row(row);
         let (status, roles_in_force) = match key_rights::under(&app, &db, &rules, &policy, api_key.id).await?
         {
@@ -250,7 +256,7 @@ pub async fn list(
             None if row.get("has_expired") => (ApiKeyStatus::Expired, Vec::new()),
             None => (ApiKeyStatus::Suspended, Vec::new()),
         };
-        keys.push(ListedApiKey { api_key, status, roles_in_force });
+        keys.push(ListedApiKey { api_key, created_by_name, status, roles_in_force });
     }
     Ok(Json(Page::of(keys, limit, |key: &ListedApiKey| key.api_key.id.to_string())))
 }

@@ -10,6 +10,7 @@ use serde_json::json;
 use super::{User, commit_rights_change, key_rights, store};
 use crate::app::App;
 use crate::client::Client;
+use crate::companies::{alerts, cinemas};
 use crate::fault::Result;
 use crate::policy::store::{Rules, has_admin, load};
 use crate::{audit, companies, feed, platform_version};
@@ -27,7 +28,7 @@ const MAX_BYTES: usize = 1_700;
 const SCOPES: u32 = 3;
 
 /// Gives each grant for a cinema its company if the platform has only one, and returns the errors of `roles`. 409 for a
-/// scoped grant that is not `held` yet, until the upgrade is finished.
+/// scoped grant that is not `held` yet, until the upgrade is finished. Call [`cinemas::wait_for`] before the transaction.
 pub async fn complete(
     app: &App,
     db: &impl GenericClient,
@@ -45,7 +46,16 @@ pub async fn complete(
     if roles.iter().any(|grant| grant.is_scoped() && !held.contains(grant)) {
         platform_version::require(db, SCOPES).await?;
     }
-    Ok(errors(roles, rules, &app.config.regions, &companies))
+    let mut errors = errors(roles, rules, &app.config.regions, &companies);
+    let new_cinema = |grant: &RoleGrant| grant.cinema_id.filter(|_| !held.contains(grant));
+    let named: Vec<_> = roles.iter().filter_map(new_cinema).collect();
+    let unknown = cinemas::unknown(db, &named).await?;
+    for (i, grant) in roles.iter().enumerate() {
+        if new_cinema(grant).is_some_and(|cinema| unknown.contains(&cinema)) {
+            errors.push(FieldError { field: format!("[{i}].cinema_id"), message: cinemas::UNKNOWN.into() });
+        }
+    }
+    Ok(errors)
 }
 
 fn errors(
@@ -154,6 +164,7 @@ pub async fn commit(
     let token_version = store::set_roles(&tx, id, roles).await?;
     let after = store::find(&tx, id).await?.ok_or_else(|| Problem::not_found("user"))?.user;
     companies::team::record_changes(&tx, actor, client, before, &after).await?;
+    alerts::owners_changed(app, &tx, rules, (before, &after)).await?;
     let entry = audit::Entry {
         actor: Some(actor),
         action: "user.roles",
@@ -163,6 +174,7 @@ pub async fn commit(
         address: &client.address,
     };
     let position = commit_rights_change(app, tx, &policy, had_admin, id, token_version, entry).await?;
+    app.order_mail_sender.wake();
     Ok((after, position))
 }
 

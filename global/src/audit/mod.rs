@@ -2,6 +2,7 @@
 //! change that it records, or received from the region that made the change ([`regions`]). The table is
 //! append-only. `before` and `after` contain no personal data.
 
+pub mod creators;
 pub mod handlers;
 mod names;
 mod reach;

@@ -6,12 +6,15 @@ use common::proto::audit::audit_log_server::AuditLog;
 use common::proto::audit::{Line, TellReply, TellRequest};
 use common::tls::Tls;
 use common::{AuditId, CinemaId, CompanyId, RegionName, UserId};
-use deadpool_postgres::{GenericClient, Pool};
+use deadpool_postgres::GenericClient;
 use jiff::Timestamp;
 use serde_json::Value;
 use tonic::{Request, Response, Status};
+use uuid::Uuid;
 
+use crate::app::App;
 use crate::caller_region;
+use crate::companies::alerts;
 use crate::db;
 use crate::fault::Result;
 use crate::metrics::METRICS;
@@ -21,7 +24,7 @@ const MAX_NAME_BYTES: usize = 200;
 const MAX_JSON_BYTES: usize = 1 << 20;
 
 pub struct Server {
-    pub pool: Pool,
+    pub app: App,
     /// Identifies the calling region by its certificate.
     pub tls: Tls,
 }
@@ -46,7 +49,7 @@ impl AuditLog for Server {
                 }
             }
         }
-        let new = write(&self.pool, &valid).await.map_err(|fault| {
+        let new = write(&self.app, &valid).await.map_err(|fault| {
             // The region retries.
             Status::unavailable(fault.into_problem().detail)
         })?;
@@ -117,7 +120,7 @@ fn json(text: &str) -> Option<Value> {
 }
 
 /// Returns how many of the lines were new.
-async fn write(pool: &Pool, lines: &[RegionLine]) -> Result<usize> {
+async fn write(app: &App, lines: &[RegionLine]) -> Result<usize> {
     let sql = "INSERT INTO audit (id, at, actor, action, target, before, after, address, region)
                SELECT * FROM unnest($1::uuid[], $2::timestamptz[], $3::uuid[], $4::text[], $5::text[],
                                           $6::jsonb[], $7::jsonb[], $8::text[], $9::text[])
@@ -136,25 +139,38 @@ async fn write(pool: &Pool, lines: &[RegionLine]) -> Result<usize> {
     let regions: Vec<_> = lines.iter().map(|line| line.region.as_str()).collect();
     let params: &db::Params<'_> =
         &[&ids, &at, &actors, &actions, &targets, &before, &after, &addresses, &regions];
-    let client = pool.get().await?;
+    let mut client = app.db().await?;
     let new = db::run(&client, sql, params).await?;
-    write_places(&client, lines).await?;
+    // Several regions send a line, and only one of them stores its place.
+    let tx = client.transaction().await?;
+    let placed = write_places(&tx, lines).await?;
+    let devices: Vec<&RegionLine> =
+        lines.iter().filter(|line| line.action == "device.add" && placed.contains(&line.id.0)).collect();
+    for line in &devices {
+        if let (Some((_, company, Some(about))), Some(device)) = (&line.place, &line.after) {
+            let [name, cinema] =
+                [&device["name"], &about["cinema"]].map(|text| text.as_str().unwrap_or_default());
+            alerts::device_added(app, &tx, *company, line.actor, (name, cinema)).await?;
+        }
+    }
+    tx.commit().await?;
+    if !devices.is_empty() {
+        app.order_mail_sender.wake();
+    }
     Ok(usize::try_from(new).unwrap_or(0))
 }
 
 /// Also for known lines, whose first sender may not have had their cinema. If this fails, the region sends them again.
-async fn write_places(db: &impl GenericClient, lines: &[RegionLine]) -> Result<()> {
+/// Returns the lines that had no place before.
+async fn write_places(db: &impl GenericClient, lines: &[RegionLine]) -> Result<Vec<Uuid>> {
     let sql = "INSERT INTO audit_places (line_id, cinema_id, company_id, about)
                SELECT * FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::jsonb[]) ORDER BY 1
-               ON CONFLICT (line_id) DO NOTHING";
+               ON CONFLICT (line_id) DO NOTHING RETURNING line_id";
     let placed = || lines.iter().filter_map(|line| Some((line.id, line.place.as_ref()?)));
     let (ids, about): (Vec<_>, Vec<_>) = placed().map(|(id, (.., about))| (id.0, about.as_ref())).unzip();
     let (cinemas, companies): (Vec<_>, Vec<_>) =
         placed().map(|(_, (cinema, company, _))| (cinema.0, company.0)).unzip();
-    if !ids.is_empty() {
-        db::run(db, sql, &[&ids, &cinemas, &companies, &about]).await?;
-    }
-    Ok(())
+    Ok(db::rows(db, sql, &[&ids, &cinemas, &companies, &about]).await?.iter().map(|row| row.get(0)).collect())
 }
 
 #[cfg(test)]

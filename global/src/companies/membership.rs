@@ -9,6 +9,7 @@ use deadpool_postgres::GenericClient;
 use http::StatusCode;
 use serde::Serialize;
 
+use super::ownership::{OwnerChange, Proof};
 use super::store;
 use super::team::{self, TeamRole};
 use crate::accounts::{self, User};
@@ -56,8 +57,13 @@ pub async fn list(State(app): State<App>, authorized: Authorized) -> Result<Json
 /// Leave a company's team. The account and its other roles stay; its access tokens become invalid.
 #[utoipa::path(delete, path = "/v1/me/teams/{id}", tag = "accounts", operation_id = "leave_team",
     params(("id" = CompanyId, Path, description = "The company")),
+    request_body = Option<OwnerChange>,
     responses(
         (status = 204, description = "The account has left the team"),
+        (status = 401, description = "`invalid-credentials`: `current_password` is wrong; or no valid access token",
+            body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 403, description = "`password-required`: the caller is an owner", body = ProblemDetails,
+            content_type = "application/problem+json"),
         (status = 409, description = "`last-owner`", body = ProblemDetails,
             content_type = "application/problem+json")))]
 pub async fn leave(
@@ -65,7 +71,9 @@ pub async fn leave(
     authorized: Authorized,
     client: Client,
     Path(company): Path<CompanyId>,
+    body: OwnerChange,
 ) -> Result<StatusCode> {
+    let proof = Proof::of(&app, &authorized, &client, body.current_password).await?;
     let mut db = app.db().await?;
     let tx = db.transaction().await?;
     feed::store::lock(&tx).await?;
@@ -73,6 +81,7 @@ pub async fn leave(
     let others: Vec<_> =
         user.roles.iter().filter(|grant| grant.company_id != Some(company)).cloned().collect();
     let rules = load(&tx).await?;
+    proof.require_for(&rules, &user.roles, &others)?;
     let (_, position) = team::commit(&app, tx, user.id, &client, &rules, &user, &others).await?;
     drop(db);
     app.feed.publish(position).await;

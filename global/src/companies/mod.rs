@@ -2,9 +2,12 @@
 //!
 //! Invariant: no company is ever deleted, and every change raises the version of the set that the feed sends.
 
+pub mod alerts;
+pub mod cinemas;
 pub mod handlers;
 pub mod invitations;
 pub mod membership;
+pub mod ownership;
 pub mod problems;
 pub mod regions;
 pub mod shop;

@@ -5,6 +5,7 @@
 use common::CompanyId;
 use common::proto::feed::companies_server::Companies;
 use common::proto::feed::{AnnounceReply, AnnounceRequest, Company, GetCompanyRequest};
+use common::proto::feed::{CopiedFilms, CopyFilmsRequest};
 use tonic::{Request, Response, Status};
 
 use super::{Facts, MAX_COMPANIES, store};
@@ -36,6 +37,14 @@ impl Companies for Server {
         }
         record(&self.app, &request).await.map_err(unavailable)?;
         Ok(Response::new(AnnounceReply {}))
+    }
+
+    async fn copy_films(
+        &self,
+        request: Request<CopyFilmsRequest>,
+    ) -> std::result::Result<Response<CopiedFilms>, Status> {
+        caller_region::authenticate(&self.tls.caller(&request), &request.get_ref().region)?;
+        crate::movies::copies::answer(&self.app, request.get_ref()).await.map(Response::new)
     }
 
     async fn get_company(

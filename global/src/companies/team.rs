@@ -18,7 +18,8 @@ use serde_json::json;
 use sha2::{Digest, Sha256};
 
 use super::handlers::PageQuery;
-use super::{invitations, store};
+use super::ownership::{OwnerChange, Proof};
+use super::{cinemas, invitations, store};
 use crate::accounts::grants::{self, OWNER};
 use crate::accounts::second_factor::own::PasswordProof;
 use crate::accounts::{self, User, second_factor};
@@ -134,6 +135,8 @@ pub(super) fn require_some(roles: &[TeamRole]) -> std::result::Result<(), Proble
 pub struct TeamRoles {
     #[schema(min_items = 1, max_items = 10)]
     pub roles: Vec<TeamRole>,
+    /// The caller's own. Required of a person to make or remove an owner, unless the session began within the last five minutes.
+    pub current_password: Option<String>,
 }
 
 /// Replace a member's roles in a company. Its access tokens become invalid at once; refreshed ones carry the new roles.
@@ -146,7 +149,10 @@ pub struct TeamRoles {
     responses(
         (status = 200, description = "The member", body = TeamMember,
             headers(("ETag" = String, description = "For `If-Match`"))),
-        (status = 403, description = "`exceeds-own-rights`: an added or removed role allows what the caller may not do",
+        (status = 401, description = "`invalid-credentials`: `current_password` is wrong; or no valid access token",
+            body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 403, description = "`exceeds-own-rights`: an added or removed role allows what the caller may not do; \
+            `password-required`: this makes or removes an owner",
             body = ProblemDetails, content_type = "application/problem+json"),
         (status = 409, description = "`last-owner`, `upgrade-not-finished`", body = ProblemDetails,
             content_type = "application/problem+json"),
@@ -161,20 +167,26 @@ pub async fn set_roles(
     Json(body): Json<TeamRoles>,
 ) -> Result<Response> {
     require_some(&body.roles)?;
-    let member = replace(&app, &authorized, &conditions, &client, id, user, &body.roles).await?;
+    let member = replace(&app, &authorized, &conditions, &client, id, user, body).await?;
     Ok(with_etag(StatusCode::OK, member.version, &member))
 }
 
 /// Take all roles in a company from a member. The account and its other roles stay.
+///
+/// The devices, webhook endpoints and schedules that the member added keep working. Their lists have `created_by`.
 #[utoipa::path(delete, path = "/v1/companies/{id}/team/{user}", tag = "accounts",
     operation_id = "remove_team_member",
     params(
         ("id" = CompanyId, Path, description = "The company"),
         ("user" = UserId, Path, description = "The member's account"),
         ("If-Match" = Option<String>, Header, description = "Only if the member still has this `version`")),
+    request_body = Option<OwnerChange>,
     responses(
         (status = 204, description = "The account has left the team"),
-        (status = 403, description = "`exceeds-own-rights`: a role of the member allows what the caller may not do",
+        (status = 401, description = "`invalid-credentials`: `current_password` is wrong; or no valid access token",
+            body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 403, description = "`exceeds-own-rights`: a role of the member allows what the caller may not do; \
+            `password-required`: this makes or removes an owner",
             body = ProblemDetails, content_type = "application/problem+json"),
         (status = 409, description = "`last-owner`", body = ProblemDetails,
             content_type = "application/problem+json"),
@@ -186,8 +198,10 @@ pub async fn remove(
     conditions: Conditions,
     client: Client,
     Path((id, user)): Path<(CompanyId, UserId)>,
+    body: OwnerChange,
 ) -> Result<StatusCode> {
-    replace(&app, &authorized, &conditions, &client, id, user, &[]).await?;
+    let none = TeamRoles { roles: Vec::new(), current_password: body.current_password };
+    replace(&app, &authorized, &conditions, &client, id, user, none).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -229,8 +243,10 @@ async fn replace(
     client: &Client,
     company: CompanyId,
     user: UserId,
-    roles: &[TeamRole],
+    TeamRoles { roles, current_password }: TeamRoles,
 ) -> Result<TeamMember> {
+    let proof = Proof::of(app, caller, client, current_password).await?;
+    cinemas::wait_for(app, roles.iter().filter_map(|role| role.cinema_id).collect()).await?;
     let mut db = app.db().await?;
     let tx = db.transaction().await?;
     feed::store::lock(&tx).await?;
@@ -245,6 +261,7 @@ async fn replace(
     for changed in old.iter().chain(&new).filter(|grant| old.contains(grant) != new.contains(grant)) {
         require_grantable(caller, &app.config.regions, &rules, changed)?;
     }
+    proof.require_for(&rules, &old, &new)?;
     let (actor, all) = (caller.actor()?.user(), [others, new].concat());
     let (after, position) = commit(app, tx, actor, client, &rules, &user, &all).await?;
     drop(db);

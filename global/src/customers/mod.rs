@@ -2,9 +2,11 @@
 //! (`Customers` in `common/proto/feed.proto`). The region decides which staff may see what.
 //!
 //! Invariant: regions store none of it, so an erased account is unreadable and unfindable everywhere at once. No term of
-//! a search is logged. The exception is staff with a PIN (`cashiers`).
+//! a search is logged. The exceptions are staff with a PIN (`cashiers`), and a keyed digest for the limits on unpaid
+//! seats, which a region deletes with the account.
 
-mod cashiers;
+pub mod cashiers;
+pub mod correction;
 mod store;
 
 use std::time::Duration;
@@ -12,7 +14,8 @@ use std::time::Duration;
 use common::UserId;
 use common::proto::feed::customers_server::Customers;
 use common::proto::feed::{
-    DescribeCustomersRequest, DescribedCashiers, DescribedCustomers, FindCustomersRequest, FoundCustomers,
+    DescribeCustomersRequest, DescribedCashiers, DescribedCreators, DescribedCustomers, FindCustomersRequest,
+    FoundCustomers,
 };
 use common::search_terms::MAX_LOOKED_UP;
 use common::tasks::Task;
@@ -21,6 +24,7 @@ use tokio_util::sync::CancellationToken;
 use tonic::{Request, Response, Status};
 
 use crate::app::App;
+use crate::audit::creators;
 use crate::fault::Fault;
 
 const MAX_DESCRIBED: usize = 2_000;
@@ -74,8 +78,7 @@ impl Customers for Server {
     ) -> Result<Response<DescribedCustomers>, Status> {
         let users = self.asked_for(request)?;
         let db = self.app.db().await.map_err(unavailable)?;
-        let customers = store::describe(&db, &users).await.map_err(unavailable)?;
-        Ok(Response::new(DescribedCustomers { customers }))
+        Ok(Response::new(store::describe(&db, &users).await.map_err(unavailable)?))
     }
 
     async fn cashiers(
@@ -84,6 +87,20 @@ impl Customers for Server {
     ) -> Result<Response<DescribedCashiers>, Status> {
         let cashiers = cashiers::describe(&self.app, &self.asked_for(request)?).await.map_err(unavailable)?;
         Ok(Response::new(DescribedCashiers { cashiers }))
+    }
+
+    async fn creators(
+        &self,
+        request: Request<DescribedCreators>,
+    ) -> Result<Response<DescribedCreators>, Status> {
+        self.require_regional(&request)?;
+        let asked = request.into_inner().creators;
+        if asked.len() > MAX_DESCRIBED {
+            return Err(Status::invalid_argument(format!("send at most {MAX_DESCRIBED} ids")));
+        }
+        let db = self.app.db().await.map_err(unavailable)?;
+        let creators = creators::complete(&db, asked).await.map_err(unavailable)?;
+        Ok(Response::new(DescribedCreators { creators }))
     }
 
     async fn find(&self, request: Request<FindCustomersRequest>) -> Result<Response<FoundCustomers>, Status> {

@@ -1,7 +1,7 @@
 //! The stored endpoints, and who may use them.
 
 use common::authz::{Authorized, Place};
-use common::{CinemaId, CompanyId, Problem, WebhookId, clock};
+use common::{CinemaId, CompanyId, Problem, UserId, WebhookId, clock};
 use deadpool_postgres::{GenericClient, Transaction};
 use jiff::Timestamp;
 use reqwest::Url;
@@ -46,11 +46,17 @@ pub struct Endpoint {
     /// Until then, deliveries are also signed with an earlier secret.
     pub old_secrets_expire_at: Option<Timestamp>,
     pub created_at: Timestamp,
+    /// The account or the API key that has added it. The endpoint does not depend on their rights.
+    pub created_by: Option<UserId>,
+    /// `null` once that account is deleted.
+    pub created_by_name: Option<String>,
+    /// Who has last given it another URL.
+    pub redirected_by: Option<UserId>,
 }
 
 const SELECT: &str = "
 SELECT id, company_id, cinema_id, url, description, event_types, disabled_reason, failing_since, last_success_at,
-       old_secrets_expire_at, created_at
+       old_secrets_expire_at, created_at, redirected_by
   FROM webhook_endpoints";
 
 fn place_in(row: &Row) -> (CompanyId, Option<CinemaId>) {
@@ -58,6 +64,7 @@ fn place_in(row: &Row) -> (CompanyId, Option<CinemaId>) {
 }
 
 impl Endpoint {
+    /// Without its creator, which [`with_creators`] adds.
     fn of(row: &Row) -> Self {
         let ((company_id, cinema_id), disabled_reason) = (place_in(row), variant_in(row, "disabled_reason"));
         let old_secrets_expire_at: Option<Timestamp> = row.get("old_secrets_expire_at");
@@ -74,6 +81,9 @@ impl Endpoint {
             last_success_at: row.get("last_success_at"),
             old_secrets_expire_at: old_secrets_expire_at.filter(|end| *end > clock::now()),
             created_at: row.get("created_at"),
+            created_by: None,
+            created_by_name: None,
+            redirected_by: row.get::<_, Option<Uuid>>("redirected_by").map(UserId),
         }
     }
 
@@ -132,9 +142,17 @@ fn not_found() -> Problem {
     Problem::not_found("webhook endpoint")
 }
 
+async fn with_creators(db: &impl GenericClient, rows: &[Row]) -> Result<Vec<Endpoint>> {
+    let ids = rows.iter().map(|row| (WebhookId(row.get("id")).to_string(), None)).collect();
+    let creators = audit::creators::of(db, ids).await?;
+    let endpoint =
+        |(row, (created_by, created_by_name))| Endpoint { created_by, created_by_name, ..Endpoint::of(row) };
+    Ok(rows.iter().zip(creators).map(endpoint).collect())
+}
+
 pub async fn find(db: &impl GenericClient, id: WebhookId) -> Result<Endpoint> {
     let row = db::row(db, &format!("{SELECT} WHERE id = $1"), &[&id.0]).await?;
-    Ok(Endpoint::of(&row.ok_or_else(not_found)?))
+    Ok(with_creators(db, row.as_slice()).await?.pop().ok_or_else(not_found)?)
 }
 
 pub async fn readable(
@@ -178,5 +196,5 @@ pub async fn list(
         .map(|row| row.get("id"))
         .collect();
     let rows = db::rows(&db, &format!("{SELECT} WHERE id = ANY ($1) ORDER BY id DESC"), &[&ids]).await?;
-    Ok(rows.iter().map(Endpoint::of).collect())
+    with_creators(&db, &rows).await
 }

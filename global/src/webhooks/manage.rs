@@ -16,6 +16,7 @@ use super::secrets::Secrets;
 use crate::app::App;
 use crate::audit::parse_cursor;
 use crate::client::Client;
+use crate::companies::cinemas;
 use crate::fault::Result;
 use crate::{db, events};
 
@@ -122,6 +123,9 @@ pub async fn create(
         return Err(Problem::forbidden().into());
     }
     let (url, description) = (checked_url(&app, &new.url)?, checked_description(&new.description)?);
+    if !cinemas::wait_for(&app, Vec::from_iter(cinema)).await? {
+        return Err(Problem::invalid("cinema_id", cinemas::UNKNOWN).into());
+    }
     let mut db = app.db().await?;
     let tx = db.transaction().await?;
     let locked = db::row(&tx, "SELECT FROM companies WHERE id = $1 FOR NO KEY UPDATE", &[&company.0]).await?;
@@ -138,8 +142,9 @@ pub async fn create(
         let detail = format!("a company may have {MAX_OF_COMPANY} endpoints");
         return Err(Problem::conflict("too-many-endpoints", detail).into());
     }
+    endpoints::find(&tx, id).await?.audit(&tx, Some((&caller, &client)), "webhook.create", None).await?;
+    // Its creator is read from that line.
     let endpoint = endpoints::find(&tx, id).await?;
-    endpoint.audit(&tx, Some((&caller, &client)), "webhook.create", None).await?;
     tx.commit().await?;
     Ok((StatusCode::CREATED, Json(WebhookEndpointWithSecret { endpoint, secret: secrets.current })))
 }
@@ -196,9 +201,11 @@ pub async fn update(
     let enabled = change.enabled.unwrap_or(old.enabled);
     let reason = name_of((!enabled).then_some(old.disabled_reason.unwrap_or(DisabledReason::Manual)));
     let sql = "UPDATE webhook_endpoints SET url = coalesce($2, url), description = coalesce($3, description),
-                      event_types = coalesce($4, event_types), disabled_reason = $5
+                      event_types = coalesce($4, event_types), disabled_reason = $5,
+                      redirected_by = CASE WHEN url <> $2 THEN $6 ELSE redirected_by END
                 WHERE id = $1";
-    db::run(&tx, sql, &[&id.0, &url, &description, &types, &reason]).await?;
+    db::run(&tx, sql, &[&id.0, &url, &description, &types, &reason, &caller.user().map(|user| user.0)])
+        .await?;
     if (enabled && !old.enabled) || url.is_some_and(|url| url != old.url) {
         let sql = "WITH due AS (UPDATE webhook_deliveries SET next_attempt_at = now()
                                  WHERE endpoint_id = $1 AND next_attempt_at > now())

@@ -1,5 +1,7 @@
 //! Invitations to a team, and leaving it.
 
+mod lasting_access;
+
 use deadpool_postgres::Object;
 use global::MailConfig;
 use migrations::Schema;

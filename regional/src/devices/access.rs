@@ -5,6 +5,7 @@ use common::authz::{Actor, Place, RoleGrant};
 use common::{CinemaId, CompanyId, Problem};
 
 use super::device::{self, DeviceRecord, Session};
+use super::pin;
 use crate::app::App;
 use crate::cashiers::{self, Cashier};
 use crate::{records, rights};
@@ -27,7 +28,12 @@ impl Devices for Enrolled {
         let found = records::find(app, cinema, local).await?;
         let Some(device) = found.filter(|device| device.company == company) else { return Ok(None) };
         let roles = match device.job {
-            Job::Till => roles_in(app, (company, cinema), &cashiers::get(app, claims.sub).await?),
+            Job::Till => {
+                let cashier = cashiers::get(app, claims.sub).await?;
+                let pin = pin::get(app, cinema, claims.sub).await?;
+                let valid = pin.filter(|pin| !pin.has_ended(cashier.pins_ended_at_ms));
+                valid.and_then(|_| roles_in(app, (company, cinema), &cashier))
+            }
             Job::Door => Some(vec![grant_in((company, cinema), SCANNER_ROLE)]),
         };
         Ok(roles.map(|roles| claims.into_actor(device.job, roles)))

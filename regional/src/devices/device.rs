@@ -26,6 +26,8 @@ pub(super) struct DeviceRecord {
     /// The device works only while the cinema belongs to it.
     pub company: CompanyId,
     pub created_at: Timestamp,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub created_by: Option<UserId>,
     /// Of the code until the device is enrolled, and then of its secret.
     pub digest: String,
     #[serde(default, skip_serializing_if = "Option::is_none")]

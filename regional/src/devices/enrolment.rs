@@ -17,6 +17,7 @@ use super::device::{self, DeviceRecord, DeviceStatus};
 use super::{audit_line, company_of};
 use crate::app::App;
 use crate::commands::RequestOrigin;
+use crate::creators::{self, Creator};
 use crate::gift_codes::Code;
 use crate::journals;
 use crate::records::{self, Change};
@@ -43,6 +44,8 @@ pub(super) struct Device {
     status: DeviceStatus,
     created_at: Timestamp,
     enrolled_at: Option<Timestamp>,
+    #[serde(flatten)]
+    creator: Creator,
 }
 
 #[derive(Serialize, ToSchema)]
@@ -73,10 +76,10 @@ pub(super) struct EnrolledDevice {
 }
 
 impl Device {
-    fn of(record: DeviceRecord, company: CompanyId) -> Self {
+    fn of(record: DeviceRecord, creator: Creator, company: CompanyId) -> Self {
         let status = record.status(company, clock::now());
         let DeviceRecord { id, name, job, created_at, enrolled_at, .. } = record;
-        Self { id, name, job, status, created_at, enrolled_at }
+        Self { id, name, job, status, created_at, enrolled_at, creator }
     }
 }
 
@@ -95,14 +98,17 @@ pub(super) async fn list(
     Path(cinema): Path<CinemaId>,
 ) -> Result<Json<Page<Device>>, Problem> {
     let company = company_of(&app, cinema).await?;
-    let items =
-        device::of_cinema(&app, cinema).await?.into_iter().map(|one| Device::of(one, company)).collect();
+    let devices = device::of_cinema(&app, cinema).await?;
+    let stored = devices.iter().map(|one| (one.id.to_string(), one.created_by)).collect();
+    let creators = creators::of(&app, stored).await;
+    let items = devices.into_iter().zip(creators).map(|(one, by)| Device::of(one, by, company)).collect();
     Ok(Json(Page { items, next_cursor: None }))
 }
 
 /// Add a till or a scanner
 ///
 /// Returns the code with which the device enrols. It replaces a device of the same name that is not enrolled.
+/// The company's owners get a mail.
 #[utoipa::path(
     post, path = "/v1/cinemas/{id}/devices", tag = "devices", operation_id = "add_device",
     params(("id" = CinemaId, Path)),
@@ -134,7 +140,18 @@ pub(super) async fn add(
     }
     let (company, code) = (company_of(&app, cinema).await?, Code::random().reveal());
     let (id, created_at, digest) = (DeviceId::new(), clock::now(), device::digest(&code));
-    let new = DeviceRecord { id, name, job, company, created_at, digest, enrolled_at: None, session: None };
+    let created_by = creators::to_store(&app, &authorized);
+    let new = DeviceRecord {
+        id,
+        name,
+        job,
+        company,
+        created_at,
+        created_by,
+        digest,
+        enrolled_at: None,
+        session: None,
+    };
     let line = audit_line(&app, cinema, (authorized.user(), &origin), "device.add", id.to_string())?;
     let decide = || async {
         let mut others = device::of_cinema(&app, cinema).await?;
@@ -153,7 +170,8 @@ pub(super) async fn add(
         }
     };
     records::change(&app, cinema, decide).await?;
-    Ok((StatusCode::CREATED, Json(AddedDevice { device: Device::of(new, company), code })))
+    let creator = creators::of_one(&app, id.to_string(), authorized.user()).await;
+    Ok((StatusCode::CREATED, Json(AddedDevice { device: Device::of(new, creator, company), code })))
 }
 
 /// Revoke a device

@@ -1,7 +1,8 @@
 //! Enrolled tills and scanners, and the PINs of cashiers. Both are records of the cinema's journal, so every region signs
 //! staff in at a device, without `global`.
 //!
-//! Invariants: a PIN works only together with the secret of a till of its cinema. A till has at most one session.
+//! Invariants: a PIN works only together with the secret of a till of its cinema. A till has at most one session, which ends
+//! with its PIN.
 
 mod access;
 mod device;

@@ -14,6 +14,8 @@ use crate::records::{Owner, Record, Tables};
 /// This wrong attempt in a row causes the first pause.
 const ATTEMPTS: u32 = 5;
 const LONGEST_PAUSE_MINS: i64 = 60;
+/// The platform version that introduced `known_end_ms`.
+pub(super) const KNOWN_ENDS: u32 = 4;
 
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) struct PinRecord {
@@ -25,6 +27,10 @@ pub(super) struct PinRecord {
     failures: u32,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     paused_until: Option<Timestamp>,
+    /// The last end of the account's PINs that the region knew when this one was chosen. Unlike `set_at`, it also voids a PIN
+    /// that was chosen while the next end was on its way.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub known_end_ms: Option<i64>,
 }
 
 /// 422 unless the text has the form of a PIN.
@@ -50,7 +56,19 @@ fn digest(key: &SealingKey, set_at: Timestamp, pin: &str) -> String {
 
 impl PinRecord {
     pub fn new(user: UserId, key: &SealingKey, pin: &str, now: Timestamp) -> Self {
-        Self { user, set_at: now, digest: digest(key, now, pin), failures: 0, paused_until: None }
+        Self {
+            user,
+            set_at: now,
+            digest: digest(key, now, pin),
+            failures: 0,
+            paused_until: None,
+            known_end_ms: None,
+        }
+    }
+
+    /// Whether all sessions of the account were ended since it was chosen. Any of them may have chosen it.
+    pub fn has_ended(&self, pins_ended_at_ms: i64) -> bool {
+        self.known_end_ms.unwrap_or(self.set_at.as_millisecond()) < pins_ended_at_ms
     }
 
     /// 429 during a pause, in which no attempt may be made.
@@ -129,6 +147,22 @@ impl Record for PinRecord {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_pin_ends_by_what_its_region_knew_or_else_by_its_time() {
+        let mut pin =
+            PinRecord::new(UserId::new(), &SealingKey::generate(), "2580", Timestamp::constant(5, 0));
+        for (known, end, has_ended) in [
+            (None, 4_000, false),
+            (None, 6_000, true),
+            (Some(0), 0, false),
+            (Some(0), 4_000, true),
+            (Some(6_000), 6_000, false),
+        ] {
+            pin.known_end_ms = known;
+            assert_eq!(pin.has_ended(end), has_ended, "{known:?} {end}");
+        }
+    }
 
     #[test]
     fn pauses_double_up_to_an_hour_and_the_right_pin_ends_them() {

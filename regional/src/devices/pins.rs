@@ -28,7 +28,7 @@ pub(super) struct NewPin {
     pin: String,
 }
 
-/// `paused`: after wrong attempts. `void`: the account may not take cash in the cinema, or the region cannot tell.
+/// `paused`: after wrong attempts. `void`: it has `ended`, the account may not take cash in the cinema, or the region cannot tell.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub(super) enum PinStatus {
@@ -44,6 +44,8 @@ pub(super) struct PinHolder {
     /// Null for a deleted account.
     pub name: Option<String>,
     pub status: PinStatus,
+    /// Whether it has ended with all sessions of the account, as by a new password. Its holder chooses a new one.
+    ended: bool,
     set_at: Timestamp,
 }
 
@@ -59,13 +61,15 @@ pub(super) async fn holders(
     let accounts = cashiers::known(app, &users).await?;
     let holder = |pin: &PinRecord| {
         let account = accounts.get(&pin.user);
+        let ended = account.is_some_and(|account| pin.has_ended(account.pins_ended_at_ms));
         let status = match account.and_then(|account| access::roles_in(app, (company, cinema), account)) {
             None => PinStatus::Void,
+            Some(_) if ended => PinStatus::Void,
             Some(_) if pin.check_pause(clock::now()).is_err() => PinStatus::Paused,
             Some(_) => PinStatus::Active,
         };
         let name = account.and_then(|account| account.name.clone());
-        PinHolder { user_id: pin.user, name, status, set_at: pin.set_at }
+        PinHolder { user_id: pin.user, name, status, ended, set_at: pin.set_at }
     };
     let mut holders: Vec<PinHolder> = pins.iter().map(holder).collect();
     holders.sort_by_cached_key(|holder| holder.name.as_deref().map(text::fold));
@@ -88,7 +92,7 @@ async fn end_sessions(app: &App, cinema: CinemaId, user: UserId) -> Result<Chang
 /// Choose one's PIN
 ///
 /// It applies at the enrolled tills of this cinema. A new PIN ends a pause, and the caller's sessions at these tills.
-/// Devices and API keys cannot call this.
+/// The PIN ends whenever all sessions of the account do. Devices and API keys cannot call this.
 #[utoipa::path(
     put, path = "/v1/cinemas/{id}/pin", tag = "devices", operation_id = "set_pin",
     params(("id" = CinemaId, Path)),
@@ -110,7 +114,13 @@ pub(super) async fn set(
     let user = in_person(&authorized)?;
     pin::check_new(&body.pin)?;
     company_of(&app, cinema).await?;
-    let new = PinRecord::new(user, &cashiers::get(&app, user).await?.pin_key(&app)?, &body.pin, clock::now());
+    let account = cashiers::get(&app, user).await?;
+    // The end that this copy knows may be the one that has ended the caller's session meanwhile.
+    if app.authority.is_revoked(&authorized.actor()?.claims) {
+        return Err(Problem::unauthorized("the session has ended"));
+    }
+    let mut new = PinRecord::new(user, &account.pin_key(&app)?, &body.pin, clock::now());
+    new.known_end_ms = (app.view.version() >= pin::KNOWN_ENDS).then_some(account.pins_ended_at_ms);
     let line = audit_line(&app, cinema, (Some(user), &origin), "pin.set", user.to_string())?;
     let decide = || async {
         if pin::of_cinema(&app, cinema, None).await?.iter().filter(|pin| pin.user != user).count() >= MAX_PINS

@@ -118,7 +118,7 @@ pub(super) async fn list_cashiers(
     responses(
         (status = 200, description = "The session", body = DeviceSession),
         (status = 401, description = "`unknown-device`", body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 403, description = "`wrong-pin`. `forbidden`: the account has no PIN here, or may not take cash",
+        (status = 403, description = "`wrong-pin`. `forbidden`: the account has no valid PIN here, or may not take cash",
          body = ProblemDetails, content_type = "application/problem+json"),
         (status = 429, description = "`too-many-attempts`", body = ProblemDetails, content_type = "application/problem+json"),
     )
@@ -172,7 +172,9 @@ async fn open_session(
     let paused = audit_line(app, cinema, (None, origin), "pin.pause", user.to_string())?;
     let decide = || async {
         let till = device::get(app, cinema, till.id).await?.ok_or_else(unknown_device)?;
-        let before = pin::get(app, cinema, user).await?.ok_or_else(Problem::forbidden)?;
+        let before = pin::get(app, cinema, user).await?;
+        let before =
+            before.filter(|pin| !pin.has_ended(account.pins_ended_at_ms)).ok_or_else(Problem::forbidden)?;
         let (now, about) = (clock::now(), json!({ "device": till.name }));
         before.check_pause(now)?;
         let (after, response) = before.attempt(&key, entered, now);

@@ -1,7 +1,7 @@
 //! Devices and PINs, in one region with a real Postgres.
 
 use common::authz::RoleGrant;
-use common::authz::device::DeviceClaims;
+use common::authz::device::{DeviceClaims, pins_of};
 use common::{CompanyId, UserId};
 use data_encoding::BASE64URL_NOPAD;
 use serde_json::{Value, json};
@@ -274,5 +274,62 @@ async fn a_till_opens_neither_the_account_nor_the_back_office_nor_another_cinema
     ] {
         let signed = stage.app().state::<TicketKeys>().device_token(&changed);
         assert_eq!(stage.status_of(&ann.with_token(&signed)).await, status, "{changed:?}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_pin_and_its_till_sessions_end_with_all_sessions_of_the_account() {
+    let stage = Stage::open().await;
+    let (ann, bob) = (stage.cashier("Ann").await, stage.cashier("Bob").await);
+    let (till, other) = (stage.device("1", "till").await, stage.device("2", "till").await);
+    let colleague = stage.at(&other, &bob).await;
+    for misses_revocation in [false, true] {
+        let (working, now) = (stage.at(&till, &ann).await, common::clock::now().as_millisecond());
+        assert_eq!(stage.status_of(&working).await, 200);
+        stage.global.end_pins(ann.account, now);
+        if misses_revocation {
+            stage.run("UPDATE cashiers SET asked_at = '2000-01-01'").await;
+            cashiers::pass(stage.app()).await.unwrap();
+        } else {
+            stage.app().authority.revoke_user_below(pins_of(ann.account), now, i64::MAX);
+        }
+        assert_eq!([stage.status_of(&working).await, stage.status_of(&colleague).await], [401, 200]);
+
+        // A restored `global` has forgotten it.
+        stage.global.end_pins(ann.account, 0);
+        stage.run("UPDATE cashiers SET asked_at = '2000-01-01'").await;
+        cashiers::pass(stage.app()).await.unwrap();
+        assert_eq!(stage.attempt(&till, &ann, PIN).await.code(), "forbidden");
+        assert_eq!(stage.manage("GET", "pins", None).await.column("status"), ["void", "active"]);
+        assert_eq!(ann.get(&stage.path("pins")).await.body["items"][0]["ended"], true);
+        assert_eq!(stage.set_pin(&ann, PIN).await.status, 204);
+        assert_eq!(stage.status_of(&working).await, 401, "a new PIN brings no session back");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn devices_and_schedules_name_who_added_them() {
+    let stage = Stage::open().await;
+    let mut settings = json!({"distributor": "D", "recipients": ["a@example.org"], "weekdays": [4]});
+    let schedule = stage.manage("POST", "return-schedules", Some(settings.clone())).await;
+    let path = format!("return-schedules/{}", schedule.id());
+    for (field, value, redirects) in
+        [("weekdays", json!([5]), false), ("recipients", json!(["b@example.org"]), true)]
+    {
+        settings[field] = value;
+        let changed = stage.manage("PUT", &path, Some(settings.clone())).await.body;
+        assert_eq!(changed["redirected_by"].is_string(), redirects, "{changed}");
+    }
+    let device = stage.add("Door", "door").await;
+    stage.enrol(&device).await;
+    let added = [("devices", &device), ("return-schedules", &schedule)]
+        .map(|(list, added)| (list, added.body["created_by"].as_str().unwrap()));
+    for (list, creator) in added {
+        stage.global.set_cashier(creator.parse().unwrap(), "Max", &[], 1);
+        assert_eq!(stage.manage("GET", list, None).await.column("created_by_name"), ["Max"]);
+    }
+    stage.global.withhold_cashiers();
+    for (list, creator) in added {
+        assert_eq!(stage.manage("GET", list, None).await.column("created_by"), [creator]);
     }
 }

@@ -20,7 +20,8 @@ use crate::app::App;
 use crate::audit::{self, parse_cursor};
 use crate::client::Client;
 use crate::companies::handlers::PageQuery;
-use crate::companies::{self, team};
+use crate::companies::ownership::{OwnerChange, Proof};
+use crate::companies::{self, cinemas, team};
 use crate::fault::Result;
 use crate::mail::outbox::{self, Kind};
 use crate::message_limits::{self, Channel};
@@ -66,6 +67,8 @@ pub struct NewInvitation {
     /// The language tag (BCP 47) of the mail. Absent: the language that `Accept-Language` prefers.
     #[schema(example = "de", max_length = 35)]
     pub language: Option<String>,
+    /// The caller's own. Required of a person to invite an owner, unless the session began within the last five minutes.
+    pub current_password: Option<String>,
 }
 
 /// Invite somebody to a company's team by mail.
@@ -76,7 +79,10 @@ pub struct NewInvitation {
     request_body = NewInvitation,
     responses(
         (status = 201, description = "The invitation; its mail will be sent", body = Invitation),
-        (status = 403, description = "`exceeds-own-rights`: a role allows what the caller may not do",
+        (status = 401, description = "`invalid-credentials`: `current_password` is wrong; or no valid access token",
+            body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 403, description = "`exceeds-own-rights`: a role allows what the caller may not do; \
+            `password-required`: this invites an owner",
             body = ProblemDetails, content_type = "application/problem+json"),
         (status = 409, description = "`already-in-team`, `already-invited`, `too-many-invitations`, `team-full`, \
             `upgrade-not-finished`", body = ProblemDetails, content_type = "application/problem+json"),
@@ -95,6 +101,8 @@ pub async fn create(
     errors.extend(language.as_deref().and_then(accounts::rules::language));
     reject_invalid_fields(errors)?;
     team::require_some(&new.roles)?;
+    let proof = Proof::of(&app, &authorized, &client, new.current_password).await?;
+    cinemas::wait_for(&app, new.roles.iter().filter_map(|role| role.cinema_id).collect()).await?;
     let mut db = app.db().await?;
     let tx = db.transaction().await?;
     let found = store::obstacles(&tx, company, &email).await?.ok_or_else(|| Problem::not_found("company"))?;
@@ -112,7 +120,7 @@ pub async fn create(
     team::require_room(&tx, company).await?;
     let (id, by, language) = (InvitationId::new(), authorized.actor()?.user(), language.as_deref());
     let sending = Sending { id, company, email: &email, roles: &new.roles, language, by };
-    let sent = send(&app, tx, &authorized, &client, &sending, "invitation.create").await?;
+    let sent = send(&app, tx, &authorized, proof, &client, &sending, "invitation.create").await?;
     Ok((StatusCode::CREATED, Json(sent)))
 }
 
@@ -122,9 +130,13 @@ pub async fn create(
     params(
         ("id" = CompanyId, Path, description = "The company"),
         ("invitation" = InvitationId, Path, description = "The invitation")),
+    request_body = Option<OwnerChange>,
     responses(
         (status = 200, description = "The invitation, now from the caller", body = Invitation),
-        (status = 403, description = "`exceeds-own-rights`: a role allows what the caller may not do",
+        (status = 401, description = "`invalid-credentials`: `current_password` is wrong; or no valid access token",
+            body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 403, description = "`exceeds-own-rights`: a role allows what the caller may not do; \
+            `password-required`: this invites an owner",
             body = ProblemDetails, content_type = "application/problem+json"),
         (status = 429, description = "`too-many-messages`", body = ProblemDetails,
             content_type = "application/problem+json")))]
@@ -133,13 +145,15 @@ pub async fn resend(
     authorized: Authorized,
     client: Client,
     Path((company, id)): Path<(CompanyId, InvitationId)>,
+    body: OwnerChange,
 ) -> Result<Json<Invitation>> {
+    let proof = Proof::of(&app, &authorized, &client, body.current_password).await?;
     let mut db = app.db().await?;
     let tx = db.transaction().await?;
     let old = store::lock(&tx, company, id).await?.ok_or_else(not_found)?;
     let by = authorized.actor()?.user();
     let sending = Sending { id, company, email: &old.email, roles: &old.roles, language: None, by };
-    send(&app, tx, &authorized, &client, &sending, "invitation.resend").await.map(Json)
+    send(&app, tx, &authorized, proof, &client, &sending, "invitation.resend").await.map(Json)
 }
 
 /// Withdraw an invitation. Its link stops working at once.
@@ -181,6 +195,7 @@ async fn send(
     app: &App,
     tx: Transaction<'_>,
     caller: &Authorized,
+    proof: Proof,
     client: &Client,
     sending: &Sending<'_>,
     action: &'static str,
@@ -193,6 +208,7 @@ async fn send(
     for grant in &wanted {
         require_grantable(caller, &app.config.regions, &rules, grant)?;
     }
+    proof.require_for(&rules, &[], &wanted)?;
     message_limits::require(app, &tx, Channel::InvitationMail, email, by, client).await?;
     let mail = outbox::enqueue_for_address(&tx, Kind::Invitation, email).await?;
     store::put(&tx, sending, mail, &mail::token(app, mail)).await?;
