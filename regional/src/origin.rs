@@ -8,7 +8,7 @@ use std::convert::Infallible;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
 use axum::extract::FromRequestParts;
-use common::{ShowId, UserId};
+use common::{CinemaId, ShowId, UserId};
 use http::request::Parts;
 use http::{HeaderMap, HeaderName};
 use ring::hmac;
@@ -76,6 +76,11 @@ impl Origins {
     /// All guests of a partner's shop have one origin, because the partner's server sends their requests.
     pub fn of_partner(&self, show: ShowId, partner: UserId) -> Origin {
         self.digest(show, partner.0.as_bytes())
+    }
+
+    /// Stands for a network or a mailbox in all shows of a cinema. Not for journals, which are kept for years.
+    pub fn in_cinema(&self, cinema: CinemaId, source: &str) -> Vec<u8> {
+        hmac::sign(&self.0, &[cinema.0.as_bytes(), source.as_bytes()].concat()).as_ref().to_vec()
     }
 
     fn digest(&self, show: ShowId, source: &[u8]) -> Origin {

@@ -362,6 +362,7 @@ fn is_published(event: &Event) -> bool {
             | Event::Lapsed { .. }
             | Event::TicketsImported { .. }
             | Event::SeatsMoved { .. }
+            | Event::TicketsReissued { .. }
             | Event::Reseated { .. }
             | Event::ItemsCanceled { .. }
             | Event::Canceled { .. }

@@ -243,6 +243,9 @@ pub struct Ticket {
     /// a reduced JPEG; only in the first notice of a request that has it
     #[prost(bytes = "bytes", tag = "6")]
     pub poster: ::prost::bytes::Bytes,
+    /// of the code, which the region signs when it sends the notice
+    #[prost(uint32, tag = "7")]
+    pub edition: u32,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct TellReply {

@@ -1,7 +1,7 @@
 //! `users.search_terms`. A trigger clears the column with every change of its sources, and [`fill_terms`] computes it.
 
 use common::UserId;
-use common::proto::feed::{Customer, FoundCustomers};
+use common::proto::feed::{Customer, DescribedCustomers, FoundCustomers};
 use common::search_terms::{self, Terms};
 use deadpool_postgres::{GenericClient, Object};
 use tokio_postgres::Row;
@@ -32,18 +32,26 @@ fn terms_of(row: &Row) -> Terms {
     search_terms::of_person(row.get("name"), row.get("email"), row.get("phone"))
 }
 
-pub async fn describe(db: &impl GenericClient, users: &[UserId]) -> Result<Vec<Customer>> {
+pub async fn describe(db: &impl GenericClient, users: &[UserId]) -> Result<DescribedCustomers> {
     let ids: Vec<Uuid> = users.iter().map(|user| user.0).collect();
-    let sql = "SELECT id, name, coalesce(email, ''), coalesce(phone, ''), email_verified FROM users
-               WHERE id = ANY($1) AND deleted_at IS NULL";
+    let sql =
+        "SELECT id, name, coalesce(email, ''), coalesce(phone, ''), email_verified, address_corrected_at,
+                      deleted_at IS NOT NULL AS is_erased
+               FROM users WHERE id = ANY($1)";
     let customer = |row: &Row| Customer {
         user_id: UserId(row.get(0)).to_string(),
         name: row.get(1),
         email: row.get(2),
         phone: row.get(3),
         email_verified: row.get(4),
+        corrected_at_micros: row.get::<_, Option<jiff::Timestamp>>(5).map_or(0, |at| at.as_microsecond()),
     };
-    Ok(db::rows(db, sql, &[&ids]).await?.iter().map(customer).collect())
+    let rows = db::rows(db, sql, &[&ids]).await?;
+    let (erased, present): (Vec<&Row>, Vec<&Row>) = rows.iter().partition(|row| row.get("is_erased"));
+    Ok(DescribedCustomers {
+        customers: present.into_iter().map(customer).collect(),
+        erased_ids: erased.iter().map(|row| UserId(row.get(0)).to_string()).collect(),
+    })
 }
 
 /// The accounts that have all terms, and the guests of whose orders one has this corrected address.

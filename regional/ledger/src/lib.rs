@@ -153,6 +153,7 @@ impl Ledger {
             Event::Led { .. }
             | Event::Rescheduled { .. }
             | Event::Delayed { .. }
+            | Event::AccountsLinked { .. }
             | Event::OnSaleChanged { .. }
             | Event::FactsCorrected(_)
             | Event::PricesChanged { .. }
@@ -190,6 +191,7 @@ impl Ledger {
             Event::HallChanged(change) => self.enter_hall(&change.rows),
             Event::Reseated { reservation, moves, .. } => self.reseated(*reservation, moves),
             Event::SeatsMoved { reservation, moves, .. } => self.seats_moved(*reservation, moves),
+            Event::TicketsReissued { reservation, tickets } => self.reissued(*reservation, tickets),
             Event::ConfirmationRequested { reservation, .. } => self.live(*reservation, "is confirmed"),
             Event::KeptForCounter { reservation, .. } => self.kept_for_counter(*reservation),
             Event::Extended { reservation, .. } => self.live(*reservation, "is extended"),

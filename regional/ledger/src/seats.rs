@@ -100,14 +100,25 @@ impl Ledger {
             let (place, price) = self.free(id, *from).unwrap_or((last, 0));
             self.hold(id, *to);
             self.booking(id).seats.insert(place, (*to, price));
-            // A replaced ticket counts as used, so that its admission is an error.
-            let Some(used) = self.tickets.insert(*void, true) else {
-                self.wrong(Fault::Ticket, format!("{void} is replaced, but was never sold"));
-                continue;
-            };
-            if self.tickets.insert(*ticket, used).is_some() {
-                self.wrong(Fault::Ticket, format!("{ticket} is sold twice"));
-            }
+            self.replace_ticket(*void, *ticket);
+        }
+    }
+
+    pub(crate) fn reissued(&mut self, id: ReservationId, tickets: &[(TicketId, TicketId)]) {
+        self.live(id, "gets new codes");
+        for (void, ticket) in tickets {
+            self.replace_ticket(*void, *ticket);
+        }
+    }
+
+    fn replace_ticket(&mut self, void: TicketId, ticket: TicketId) {
+        // A replaced ticket counts as used, so that its admission is an error.
+        let Some(used) = self.tickets.insert(void, true) else {
+            self.wrong(Fault::Ticket, format!("{void} is replaced, but was never sold"));
+            return;
+        };
+        if self.tickets.insert(ticket, used).is_some() {
+            self.wrong(Fault::Ticket, format!("{ticket} is sold twice"));
         }
     }
 

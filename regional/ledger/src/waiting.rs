@@ -1,11 +1,13 @@
 //! The waiting list is served in its order, and in the entry in which seats come back. That no seat is offered twice
 //! follows from `seats.rs`, because an offer is a reservation.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
 use show::waiting::{WaitingEvent, Wish};
-use show::{CommandRecord, Event, PlanRow, PriceLine, SalesChannel, SeatType, Show};
+use show::{
+    CommandRecord, Event, Origin, PlanRow, PriceLine, ReservationStatus, SalesChannel, SeatType, Show,
+};
 use types::{ReservationId, UserId};
 
 use crate::{Fault, Ledger};
@@ -19,6 +21,11 @@ pub(crate) struct Waiting {
     prices: Vec<PriceLine>,
     seat_limit: Option<u32>,
     bookings: BTreeMap<UserId, Vec<ReservationId>>,
+    /// All accounts of the person, for each linked account.
+    persons: BTreeMap<UserId, BTreeSet<UserId>>,
+    /// From where each customer has joined last.
+    origins: BTreeMap<UserId, Option<Origin>>,
+    of_origin: BTreeMap<Origin, Vec<(UserId, ReservationId)>>,
     on_sale_at: Option<Timestamp>,
     starts_at: Timestamp,
     delay_min: u16,
@@ -43,8 +50,15 @@ impl Waiting {
             Event::Rescheduled { starts_at, .. } => (self.starts_at, self.delay_min) = (*starts_at, 0),
             Event::Delayed { minutes, .. } => self.delay_min = *minutes,
             Event::DetailsChanged(change) => self.sale_ends_min = change.details.sale_ends_min.online,
-            Event::Reserved { reservation, customer: Some(customer), .. } => {
+            Event::Reserved { reservation, customer: Some(customer), origin, .. } => {
                 self.bookings.entry(*customer).or_default().push(*reservation);
+                if let Some(origin) = origin {
+                    self.of_origin.entry(*origin).or_default().push((*customer, *reservation));
+                }
+            }
+            Event::AccountsLinked { account, other } => {
+                let all = &self.accounts(*account) | &self.accounts(*other);
+                self.persons.extend(all.iter().map(|one| (*one, all.clone())));
             }
             _ => {}
         }
@@ -53,6 +67,10 @@ impl Waiting {
     pub fn agrees_with(&self, show: &Show) -> bool {
         let folded = show.waiting.queue().map(|entry| (entry.application.customer, entry.application.wish));
         folded.eq(self.queue.iter().copied()) && show.waiting.is_paused == self.is_paused
+    }
+
+    fn accounts(&self, customer: UserId) -> BTreeSet<UserId> {
+        self.persons.get(&customer).cloned().unwrap_or_else(|| [customer].into())
     }
 
     fn place(&self, customer: UserId) -> Option<usize> {
@@ -70,6 +88,7 @@ impl Ledger {
         let list = &mut self.waiting;
         let is_possible = match *event {
             WaitingEvent::Joined(ref new) => {
+                list.origins.insert(new.customer, new.origin);
                 list.queue.push((new.customer, new.wish));
                 list.place(new.customer) == Some(list.queue.len() - 1)
             }
@@ -138,16 +157,28 @@ impl Ledger {
         let fits = |(customer, wish): &&(UserId, Wish)| {
             let count = |kind| free.get(&kind).copied().filter(|_| self.sells(kind, wish.seats)).unwrap_or(0);
             let general = count(SeatType::Standard) + count(SeatType::Premium) + count(SeatType::Vip);
-            let own =
-                list.bookings.get(customer).into_iter().flatten().filter_map(|id| self.bookings.get(id));
+            let own = list.accounts(*customer).into_iter().filter_map(|account| list.bookings.get(&account));
+            let own = own.flatten().filter_map(|id| self.bookings.get(id));
             let (seats, places) = (usize::from(wish.seats), usize::from(wish.wheelchair));
             count(SeatType::Accessible) >= places
                 && general + places >= seats
+                && self.network_has_room(*customer, seats)
                 && list.seat_limit.is_none_or(|limit| {
                     own.map(|had| had.seats.len()).sum::<usize>() + seats <= limit as usize
                 })
         };
         list.queue.iter().find(fits).map(|(customer, _)| *customer)
+    }
+
+    /// Several customers at one network address have at most half of the hall unpaid.
+    fn network_has_room(&self, customer: UserId, seats: usize) -> bool {
+        let origin = self.waiting.origins.get(&customer).copied().flatten();
+        let all = origin.and_then(|origin| self.waiting.of_origin.get(&origin)).into_iter().flatten();
+        let unpaid = all
+            .filter_map(|(holder, id)| Some((*holder, self.bookings.get(id)?)))
+            .filter(|(_, booking)| booking.status == ReservationStatus::Reserved);
+        unpaid.clone().all(|(holder, _)| holder == customer)
+            || unpaid.map(|(_, booking)| booking.seats.len()).sum::<usize>() + seats <= self.hall.len() / 2
     }
 
     /// Whether a party can buy seats of this type online, all in one category.

@@ -125,6 +125,8 @@ impl Show {
             tickets: Index::default(),
             imported: BTreeMap::new(),
             buyers: Buyers::default(),
+            persons: crate::orders::Persons::default(),
+            editions: BTreeMap::new(),
             exchanges: Exchanges::default(),
             seat_holds: SeatHolds::default(),
             admissions: Vec::new(),
@@ -176,6 +178,8 @@ impl Show {
             Event::ConfirmationRequested { reservation, contact } => {
                 self.confirmation_requested(*reservation, contact.as_ref())?
             }
+            Event::TicketsReissued { reservation, tickets } => self.reissued(*reservation, tickets, at)?,
+            Event::AccountsLinked { account, other } => self.persons.link(*account, *other),
             Event::Canceled(cancellation) => self.canceled(cancellation, at)?,
 
             Event::Credited { reservation, lines } => self.credited(*reservation, lines)?,

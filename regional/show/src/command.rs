@@ -109,6 +109,17 @@ pub enum Command {
         reservation: ReservationId,
         contact: Option<Contact>,
     },
+    Reissue(crate::Reissue),
+    /// The sender has checked that all these accounts belong to one person.
+    LinkAccounts {
+        account: UserId,
+        others: Vec<UserId>,
+    },
+    /// Cancels the reservation of an erased account, unless it is paid.
+    Release {
+        reservation: ReservationId,
+        refund: RefundId,
+    },
     /// If less than `minimum` is due, returns enough of the partial payments that a provider can charge the rest.
     RaiseDue {
         reservation: ReservationId,

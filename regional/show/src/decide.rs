@@ -71,6 +71,11 @@ pub fn decide_at(show: &Show, request: &CommandRequest, now: Timestamp, version:
         Command::ImportTickets { sales, chance } => {
             crate::imports::tickets::import(show, sales, *chance, now)
         }
+        Command::LinkAccounts { account, others } => Ok(orders::link_accounts(show, *account, others)),
+        Command::Release { reservation, refund } => {
+            orders::release(show, *reservation, *refund, now, version)
+        }
+        Command::Reissue(command) => admission::reissue(show, command, now),
         Command::ExpireDue => Ok(orders::due(show, now)),
         Command::RequestConfirmation { reservation, contact } => {
             orders::request_confirmation(show, *reservation, contact.as_ref())

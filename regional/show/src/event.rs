@@ -331,6 +331,16 @@ written_and_read! {
             #[serde(default, rename = "sealed", skip_serializing_if = "Option::is_none")]
             contact: Option<Contact>,
         },
+        /// The earlier codes of the order's group are void. So is the first ticket of each pair, which the second replaces.
+        TicketsReissued {
+            reservation: ReservationId,
+            tickets: Vec<(TicketId, TicketId)>,
+        },
+        /// Both accounts belong to one person, and share the limits of a customer.
+        AccountsLinked {
+            account: UserId,
+            other: UserId,
+        },
         /// The sale has ended for good. Later events cancel and refund the reservations.
         ShowCanceled {
             reason: String,

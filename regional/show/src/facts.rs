@@ -114,6 +114,11 @@ impl Event {
             Self::ConfirmationRequested { reservation, .. } => {
                 Facts::of_reservation(*reservation).audited().notifies()
             }
+            // The request for a confirmation in the same record has the audit line and the mail.
+            Self::TicketsReissued { reservation, .. } => {
+                Facts::of_reservation(*reservation).since(crate::versions::REISSUES)
+            }
+            Self::AccountsLinked { .. } => Facts::NONE.since(crate::versions::PERSONS),
             Self::Canceled(canceled) => {
                 let refund = canceled
                     .refund
@@ -344,6 +349,9 @@ impl Command {
             Self::Reserve(_)
             | Self::HandOutItems { .. }
             | Self::ExpireDue
+            | Self::LinkAccounts { .. }
+            | Self::Release { .. }
+            | Self::Reissue(_)
             | Self::RequestConfirmation { .. } => plain,
             Self::ChangeSeats(_) | Self::ChangeItems { .. } | Self::KeepForCounter { .. } => replaces_payment,
             Self::Cancel(cancel) => {

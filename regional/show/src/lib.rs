@@ -46,7 +46,8 @@ pub mod versions;
 pub mod waiting;
 
 pub use admission::{
-    Admission, CheckIn, Exit, GroupScan, Party, ScanPurpose, Ticket, TicketStatus, UndoScan, UsedCancellation,
+    AddressCorrection, Admission, CheckIn, Exit, GroupScan, Party, Reissue, ScanPurpose, Ticket,
+    TicketStatus, UndoScan, UsedCancellation,
 };
 pub use command::{Command, CommandRequest, Decision, KeyUse};
 pub use compact::{Moment, Named, Owned, Slab, Slot, WithId};

@@ -77,6 +77,10 @@ obstacles! {
     NoSuchSeats: "no-such-seats", "the show does not sell that many such seats online";
     WaitingListPaused: "waiting-list-paused", "the cinema has paused the waiting list";
     WaitingListFull: "waiting-list-full", "the waiting list is full";
+    HoldsSeats: "holds-seats", "you have unpaid seats of this show; pay for them or release them first";
+    AlreadyWaiting: "already-waiting", "your email address is on this waiting list already";
+    TooManyUnpaid: "too-many-unpaid", "you, or others at your network address, have reserved or wait for too many shows of this cinema";
+    CorrectedTooOften: "corrected-too-often", "the address of this order was corrected too often";
     JoinedTooOften: "joined-too-often", "you, or others at your network address, have joined this waiting list too often";
     ShowCanceled: "show-canceled", "the show is canceled";
     ShowNotCanceled: "show-not-canceled", "the show is not canceled";

@@ -57,7 +57,7 @@ pub const CODES: &[ProblemCode] = &[
     ProblemCode::new(
         "counter-quota-reached",
         &[409],
-        "The show's quota for payment at the counter has only `left` more seats.",
+        "The show's quota for payment at the counter has only `left` more seats. Its last fifth is for staff.",
         "Pay now, choose fewer seats, or let a manager raise the show's `counter_quota`.",
     ),
     ProblemCode::new(

@@ -12,7 +12,7 @@ use crate::compact::Index;
 use crate::exchange::Exchanges;
 use crate::keys::Keys;
 use crate::movements::Movements;
-use crate::orders::{Buyers, SeatHolds, TimeChange};
+use crate::orders::{Buyers, Persons, SeatHolds, TimeChange};
 use crate::pricing::Series;
 use crate::snapshot::packed;
 use crate::vouchers::Redemption;
@@ -71,6 +71,9 @@ pub struct Show {
     /// The tickets that have a barcode of another system.
     pub(crate) imported: BTreeMap<[u8; 10], crate::imports::tickets::Source>,
     pub(crate) buyers: Buyers,
+    pub(crate) persons: Persons,
+    /// For the orders whose codes were replaced: how often, and when last.
+    pub(crate) editions: BTreeMap<ReservationId, (u8, Timestamp)>,
     pub(crate) exchanges: Exchanges,
     pub(crate) seat_holds: SeatHolds,
     /// All scans of tickets; `nonces` finds them by nonce.
@@ -97,6 +100,7 @@ packed!(struct Show {
     plan, terms, series, movements, status, returns_kept, starts_at, delay_min, time_changes, on_sale_at, revision, seq, last_at,
     led_at, seats, reservations, payments, refunds, strays, redemptions, applied_redemptions, book, baskets, blocks,
     more_categories, imported, exchanges, seat_holds, admissions, interventions, keys, deadlines, waiting,
+    persons, editions,
 } without { tickets, buyers, nonces });
 packed!(
     enum ShowStatus {

@@ -25,6 +25,14 @@ pub const PAY_AT_COUNTER: u32 = 3;
 pub const DELAYS: u32 = 3;
 /// The version that introduced waiting lists.
 pub const WAITING: u32 = 3;
+/// The version whose leaders compare a file's void tickets with the imported ones.
+pub const VOID_IMPORTS: u32 = 4;
+/// The version that introduced limits for all accounts of a person.
+pub const PERSONS: u32 = 4;
+/// The version that introduced new codes after a corrected address.
+pub const REISSUES: u32 = 4;
+/// The version that introduced what follows a cinema's move to another company: copies of films, and paused schedules.
+pub const MOVES: u32 = 4;
 
 /// `version` if a field that it introduced is used, and otherwise the first version.
 pub(crate) fn version_if(is_used: bool, version: u32) -> u32 {

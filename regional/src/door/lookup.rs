@@ -36,7 +36,9 @@ pub async fn bookings(app: &App, cinema: CinemaId, party: &Party) -> Result<Vec<
     app.projection_queue.caught_up().await;
     let db = app.db().await?;
     let rows = match party {
-        Party::Booking(id) => db.query(BY_ID, &[&cinema.0, &id.show().0, &id.own().as_slice()]).await,
+        Party::Booking(id) | Party::Reissued(id, _) => {
+            db.query(BY_ID, &[&cinema.0, &id.show().0, &id.own().as_slice()]).await
+        }
         Party::Barcode(code) => db.query(BY_BARCODE, &[&cinema.0, &clock::now(), &code.as_str()]).await,
         Party::Tickets(ids) => match ids.first() {
             Some(id) => db.query(BY_TICKET, &[&cinema.0, &id.show().0, &id.to_string()]).await,

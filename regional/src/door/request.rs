@@ -119,7 +119,8 @@ pub fn party_in(keys: &TicketKeys, scanned: &str) -> Option<Party> {
     let text = token_in(scanned);
     match keys.verify(&text) {
         Some(Subject::Ticket(id)) => Some(Party::Tickets([id].into())),
-        Some(Subject::Group(id)) => Some(Party::Booking(id)),
+        Some(Subject::Group(id, 0)) => Some(Party::Booking(id)),
+        Some(Subject::Group(id, edition)) => Some(Party::Reissued(id, edition)),
         None => Barcode::new(&text).map(Party::Barcode),
     }
 }
@@ -127,7 +128,7 @@ pub fn party_in(keys: &TicketKeys, scanned: &str) -> Option<Party> {
 /// `None` for a barcode, which names no show.
 pub fn show_of(party: &Party) -> Option<ShowId> {
     match party {
-        Party::Booking(id) => Some(id.show()),
+        Party::Booking(id) | Party::Reissued(id, _) => Some(id.show()),
         Party::Tickets(ids) => ids.first().map(TicketId::show),
         Party::Barcode(_) => None,
     }

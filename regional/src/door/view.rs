@@ -35,6 +35,9 @@ pub struct DoorTicket {
     /// The code of the system that sold it, as a reservation lists it.
     #[serde(skip_serializing_if = "Option::is_none")]
     barcode: Option<String>,
+    /// Present if the code of its group was replaced. Codes of an earlier edition do not admit.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    edition: Option<u8>,
 }
 
 impl DoorTicket {
@@ -51,6 +54,7 @@ impl DoorTicket {
             status: ticket.status,
             outside: ticket.is_outside(),
             admitted_at: show.admission(&ticket).map(|admission| admission.at.time()),
+            edition: Some(show.edition(reservation.id)).filter(|edition| *edition > 0),
             barcode: show.barcode_of(&ticket).map(|barcode| barcode.as_str().to_owned()),
         }
     }

@@ -69,6 +69,7 @@ pub enum OrderCause {
     Exchanged,
     Refunded,
     SeatsMoved,
+    TicketsReissued,
     HallChanged,
     ItemsCanceled,
     PayAtCounter,

@@ -118,6 +118,9 @@ impl<'a> Reader<'a> {
             Event::SeatsMoved { reservation, .. } => {
                 (reservation, EventType::OrderChanged, OrderCause::SeatsMoved)
             }
+            Event::TicketsReissued { reservation, .. } => {
+                (reservation, EventType::OrderChanged, OrderCause::TicketsReissued)
+            }
             Event::ItemsCanceled { reservation, .. } => {
                 (reservation, EventType::OrderChanged, OrderCause::ItemsCanceled)
             }

@@ -35,8 +35,11 @@ impl Enclosures {
         }
         details.ticket.take_if(|_| !app.config.tickets_in_mails && !notice.user_id.is_empty());
         let Some(ticket) = &mut details.ticket else { return Ok(()) };
-        ticket.code =
-            app.state::<TicketKeys>().group_code(notice.reservation_id.parse()?, notice.seats.len());
+        ticket.code = app.state::<TicketKeys>().group_code(
+            notice.reservation_id.parse()?,
+            notice.seats.len(),
+            ticket.edition.try_into()?,
+        );
         let film = (ticket.home.clone(), ticket.movie_id.clone());
         if let Some(digest) = self.posters.get(&film) {
             ticket.poster_digest.clone_from(digest);

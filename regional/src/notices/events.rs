@@ -340,6 +340,8 @@ impl<'a> Reader<'a> {
             order: serde_json::to_string(&content).expect("plain data"),
             movie_id: facts.movie.to_string(),
             home: facts.home.to_string(),
+            // The present one, like the recipient.
+            edition: self.show.edition(order.id).into(),
             ..Ticket::default()
         });
         Some(notice)

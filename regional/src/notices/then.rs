@@ -36,7 +36,7 @@ impl<'a> OrderThen<'a> {
         let given_up = &order.value().given_up;
         let (given_up, lost) = given_up.split_at(given_up.len().saturating_sub(lost));
         let mut seats: Vec<Line> = order.seats.iter().chain(lost).copied().collect();
-        // Only a move of the customer issues a second ticket for a line.
+        // A move of the customer issues a second ticket for a line.
         if order.tickets().count() > seats.len() + given_up.len() || show.plan.halls() > 1 {
             undo_moves(&mut seats, order, later);
         }

@@ -12,7 +12,10 @@ use common::proto::notices::{ConfirmationReply, ConfirmationRequest, Refusal};
 use common::{Problem, ReservationId};
 use http::StatusCode;
 use serde::{Deserialize, Serialize};
-use show::{Command, Contact, ContactDigest, MoveSeats, WithId, acts_as_staff, check_confirmation};
+use show::{
+    AddressCorrection, Command, Contact, ContactDigest, MoveSeats, Reissue, Reservation, WithId,
+    acts_as_staff, check_confirmation,
+};
 use utoipa::ToSchema;
 
 use super::http::respond_with_state;
@@ -126,6 +129,8 @@ struct KeyedConfirmation {
 /// The mail of a customer with an account, or of a guest, has a link to the tickets. Links in earlier mails to a guest's
 /// wrong address stop working. The mail of a customer for whom staff reserved has the reference of the booking. An unpaid
 /// reservation gets its confirmation when it is paid.
+///
+/// Another address voids the group's code, and a guest also gets new tickets.
 #[utoipa::path(
     post, path = "/v1/reservations/{id}/confirmation", tag = "reservations", operation_id = "send_confirmation",
     params(("id" = ReservationId, Path),
@@ -167,6 +172,10 @@ pub async fn confirm(
         Some(address) => Some(app.contacts.encrypt_for(address, id, starts_at, reservation.customer).await?),
         None => None,
     };
+    let may_reissue = match &address {
+        Some(address) => may_be_misdirected(&app, &reservation, address).await?,
+        None => false,
+    };
     let recipient = match (address, reservation.customer, &reservation.contact) {
         (Some(address), ..) => address,
         // `global` knows the address of the account.
@@ -192,13 +201,32 @@ pub async fn confirm(
     )
     .await?;
     let keyed = KeyedConfirmation { contact: new_contact.as_ref().map(Contact::digest) };
-    let command = Command::RequestConfirmation { reservation: id, contact: new_contact };
+    let command = match new_contact {
+        Some(contact) if may_reissue => {
+            let correction = AddressCorrection::OfOrder(contact);
+            Command::Reissue(Reissue { reservation: id, correction, chance: rand::random() })
+        }
+        contact => Command::RequestConfirmation { reservation: id, contact },
+    };
     let operation = format!("POST /v1/reservations/{id}/confirmation");
     let caller = CallerContext::new(&authorized, origin, true);
     let request = caller.request(command, key.as_deref(), &operation, &keyed)?;
     let CommandOutcome { handle, repeated, .. } = send_command(&app, id.show(), request).await?;
     let response = respond_with_state(&app, &authorized, &handle, id).await?;
     Ok(if repeated { mark_replayed(response) } else { response })
+}
+
+/// Whether earlier mails can have gone to another address. The show itself compares an order's own contact.
+async fn may_be_misdirected(app: &App, order: &Reservation, address: &str) -> Result<bool, Problem> {
+    if app.view.version() < show::versions::REISSUES {
+        return Ok(false);
+    }
+    let (None, Some(customer)) = (&order.contact, order.customer) else { return Ok(order.contact.is_some()) };
+    let found = super::customers::accounts(app, &[customer]).await.ok_or_else(|| {
+        Problem::unavailable("global-unavailable", "the present address cannot be read at the moment", 2)
+    })?;
+    let compared = |address: &str| common::email::canonical(address).to_lowercase();
+    Ok(found.customers.iter().any(|account| compared(&account.email) != compared(address)))
 }
 
 /// Has `global` count the mail for its recipient's limits, and correct the address of a guest. After that the

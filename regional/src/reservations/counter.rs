@@ -5,15 +5,15 @@ use axum::response::Response;
 use common::authz::Authorized;
 use common::http::Path;
 use common::problem::ProblemDetails;
-use common::{Problem, ProblemCode, ReservationId, UserId};
-use http::StatusCode;
+use common::{Problem, ProblemCode, ReservationId};
 use show::Command;
 
-use super::customers;
 use super::http::respond_with_state;
+use super::keeping::{self, Person};
 use super::view::ReservationView;
 use crate::app::App;
 use crate::commands::{CallerContext, CommandOutcome, ErrorResponse, RequestOrigin, send_command};
+use crate::origin::ClientAddress;
 use crate::sales::access::load_authorized;
 
 pub(super) const CODES: &[ProblemCode] = &[ProblemCode::new(
@@ -27,7 +27,8 @@ pub(super) const CODES: &[ProblemCode] = &[ProblemCode::new(
 ///
 /// Holds the seats until shortly before the show, and sends a mail with the reference. Every means of payment stays possible.
 /// Staff can do this for any customer. Customers need `terms.pay_at_counter.online` and a confirmed email address, and can keep
-/// ten seats of a show. A cinema that takes no payments online offers it without that term. A repetition changes nothing.
+/// ten seats in each of five shows of a cinema. All accounts with that address count together, and so do waiting lists.
+/// A cinema that takes no payments online offers it without that term. A repetition changes nothing.
 #[utoipa::path(
     post, path = "/v1/reservations/{id}/pay-at-counter", tag = "reservations", operation_id = "keep_for_counter",
     params(("id" = ReservationId, Path)),
@@ -36,7 +37,7 @@ pub(super) const CODES: &[ProblemCode] = &[ProblemCode::new(
         (status = 403, description = "`email-not-confirmed`, `forbidden`",
          body = ProblemDetails, content_type = "application/problem+json"),
         (status = 409, description = "`counter-not-offered`, `counter-quota-reached`, `seat-limit`, `not-on-sale`, \
-            `reservation-expired`, `payment-under-way`, `wrong-state`, `upgrade-not-finished`",
+            `address-limit`, `reservation-expired`, `payment-under-way`, `wrong-state`, `upgrade-not-finished`",
          body = ProblemDetails, content_type = "application/problem+json"),
     )
 )]
@@ -44,40 +45,29 @@ pub(super) async fn keep(
     State(app): State<App>,
     authorized: Authorized,
     origin: RequestOrigin,
+    ClientAddress(from): ClientAddress,
     Path(id): Path<ReservationId>,
 ) -> Result<Response, ErrorResponse> {
     let (handle, reservation) = load_authorized(&app, &authorized, id).await?;
     let by_staff = authorized.may_here("reservation", "cancel") && !authorized.is(reservation.buyer());
     let is_only_way = !crate::payments::takes_online(&app, handle.read(|show| show.plan.facts.cinema)).await;
-    if !by_staff && !reservation.pays_at_counter {
+    let command = Command::KeepForCounter { reservation: id, by_staff, is_only_way };
+    let request = CallerContext::new(&authorized, origin, by_staff).request(command, None, "", &id)?;
+    let CommandOutcome { handle, .. } = if by_staff || reservation.pays_at_counter {
+        send_command(&app, id.show(), request).await?
+    } else {
         if let Err(refusal) = handle.read(|show| show::offers_counter_online(show, &reservation, is_only_way))
         {
             return Err(handle.if_current(Problem::from(refusal)).await.into());
         }
-        // Without mail and without payments, nobody could book at all. The quota still bounds unpaid seats.
-        if app.config.notices || !is_only_way {
-            require_confirmed_address(&app, authorized.actor()?.user()).await?;
-        }
-    }
-    let command = Command::KeepForCounter { reservation: id, by_staff, is_only_way };
-    let request = CallerContext::new(&authorized, origin, by_staff).request(command, None, "", &id)?;
-    let CommandOutcome { handle, .. } = send_command(&app, id.show(), request).await?;
+        let customer = authorized.actor()?.user();
+        // Without mail and without payments, nobody could book at all.
+        let person = if app.config.notices || !is_only_way {
+            Person::confirmed(&app, customer).await?
+        } else {
+            Person::as_stated(&app, customer).await
+        };
+        keeping::send(&app, id.show(), (customer, person), from, request).await?
+    };
     Ok(respond_with_state(&app, &authorized, &handle, id).await?)
-}
-
-/// Asks `global`, because customers often confirm their address after their token was issued.
-pub(crate) async fn require_confirmed_address(app: &App, user: UserId) -> Result<(), Problem> {
-    match customers::has_confirmed_address(app, user).await {
-        Some(true) => Ok(()),
-        Some(false) => Err(Problem::new(
-            StatusCode::FORBIDDEN,
-            "email-not-confirmed",
-            "confirm your email address first",
-        )),
-        None => Err(Problem::unavailable(
-            "global-unavailable",
-            "your email address cannot be checked at the moment",
-            2,
-        )),
-    }
 }

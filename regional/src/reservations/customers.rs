@@ -1,12 +1,14 @@
-//! Who the customers with an account are. Only `global` knows, and this region stores nothing of its answers, so an
-//! erased account is gone from here at once.
+//! Who the customers with an account are. Only `global` knows, and this region stores no name or address, so an
+//! erased account is unreadable here at once.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use common::authz::Authorized;
 use common::proto::feed::customers_client::CustomersClient;
-use common::proto::feed::{Customer, DescribeCustomersRequest, FindCustomersRequest, FoundCustomers};
+use common::proto::feed::{
+    Customer, DescribeCustomersRequest, DescribedCustomers, FindCustomersRequest, FoundCustomers,
+};
 use common::search_terms::{MAX_LOOKED_UP, Terms};
 use common::{ShowId, UserId};
 
@@ -38,11 +40,7 @@ pub(super) async fn reveal(
 
 /// Leaves out erased accounts. `None` while `global` is unavailable.
 pub(crate) async fn describe(app: &App, users: BTreeSet<UserId>) -> Option<BTreeMap<UserId, CustomerView>> {
-    if users.is_empty() {
-        return Some(BTreeMap::new());
-    }
-    let request = DescribeCustomersRequest { user_ids: users.iter().map(UserId::to_string).collect() };
-    let described = answer(CustomersClient::new(app.global_channel()).describe(request)).await?;
+    let described = accounts(app, &Vec::from_iter(users)).await?;
     let view = |Customer { user_id, name, email, phone, .. }: Customer| {
         let phone = (!phone.is_empty()).then_some(phone);
         Some((user_id.parse::<UserId>().ok()?, CustomerView { name, email, phone }))
@@ -51,10 +49,12 @@ pub(crate) async fn describe(app: &App, users: BTreeSet<UserId>) -> Option<BTree
 }
 
 /// `None` while `global` is unavailable.
-pub(super) async fn has_confirmed_address(app: &App, user: UserId) -> Option<bool> {
-    let request = DescribeCustomersRequest { user_ids: vec![user.to_string()] };
-    let described = answer(CustomersClient::new(app.global_channel()).describe(request)).await?;
-    Some(described.customers.iter().any(|customer| customer.email_verified))
+pub(super) async fn accounts(app: &App, users: &[UserId]) -> Option<DescribedCustomers> {
+    if users.is_empty() {
+        return Some(DescribedCustomers::default());
+    }
+    let request = DescribeCustomersRequest { user_ids: users.iter().map(UserId::to_string).collect() };
+    answer(CustomersClient::new(app.global_channel()).describe(request)).await
 }
 
 /// The accounts that may have these terms. `None` while `global` is unavailable.

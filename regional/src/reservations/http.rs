@@ -55,10 +55,16 @@ pub(super) async fn reserve(
     Json(body): Json<NewReservation>,
 ) -> Result<Response, ErrorResponse> {
     let command = create::command(&app, &authorized, show, from, &body).await?;
+    if let Some(customer) = command.customer {
+        super::keeping::link_guests(&app, show, customer, authorized.guests()).await?;
+    }
     let may_be_for_guest = command.customer.is_none() || command.or_for_guest.is_some();
     let caller = CallerContext::new(&authorized, origin, may_be_for_guest);
     let request = create::keyed(&app, &caller, &key, &body, command).await?;
-    let answer = send_command(&app, show, request).await;
+    let answer = match super::recent_holds::admit(&app, &authorized, from, &request).await {
+        Ok(_asked) => send_command(&app, show, request).await,
+        Err(problem) => Err(problem.into()),
+    };
     app.metrics.reservation(match &answer {
         Ok(_) => "reserved",
         Err(response) if response.status() == StatusCode::CONFLICT => "refused",
@@ -109,6 +115,7 @@ pub(super) async fn change(
     State(app): State<App>,
     authorized: Authorized,
     origin: RequestOrigin,
+    ClientAddress(from): ClientAddress,
     Path(id): Path<ReservationId>,
     OptionalIdempotencyKey(key): OptionalIdempotencyKey,
     Json(body): Json<ChangedSeats>,
@@ -121,6 +128,7 @@ pub(super) async fn change(
     let operation = format!("PATCH /v1/reservations/{id}");
     let request = caller.request(command, key.as_deref(), &operation, &body)?;
     let keyed = request.key.is_some();
+    let _asked = super::recent_holds::admit(&app, &authorized, from, &request).await?;
     let CommandOutcome { handle, repeated, .. } = send_command(&app, id.show(), request).await?;
     let response = respond_with_state(&app, &authorized, &handle, id).await?;
     Ok(if repeated && keyed { mark_replayed(response) } else { response })

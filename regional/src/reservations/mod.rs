@@ -1,5 +1,6 @@
 //! The HTTP API for reservations: creating, changing, canceling, listing and finding them.
 
+pub(crate) mod account_changes;
 mod barcodes;
 pub mod breakdown;
 mod corrections;
@@ -9,9 +10,11 @@ mod customers;
 mod details;
 mod http;
 mod items;
+pub(crate) mod keeping;
 pub(crate) mod lines;
 mod list;
 pub(crate) mod receipts;
+mod recent_holds;
 pub mod requests;
 mod search;
 #[cfg(test)]
@@ -22,9 +25,7 @@ use common::authz::Permission;
 use common::routes;
 use utoipa_axum::router::OpenApiRouter;
 
-pub(crate) use self::counter::require_confirmed_address;
 pub(crate) use self::create::reference;
-pub(crate) use self::customers::describe as describe_customers;
 pub(crate) use self::http::respond_with_state;
 pub(crate) use self::list::reservations as page_of_rows;
 use crate::app::App;
@@ -34,7 +35,8 @@ pub const FEATURE: Feature = Feature {
     routes,
     permissions: PERMISSIONS,
     problems: counter::CODES,
-    tasks: search::index::start,
+    tasks,
+    state: |states| states.add(recent_holds::RecentHolds::default()),
     ..Feature::NONE
 };
 
@@ -55,6 +57,11 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/reservations/{id}/moves", Permission::OwnerOr("reservation", "correct")),
     ("POST", "/v1/reservations/{id}/confirmation", Permission::Role("reservation", "correct")),
 ];
+
+fn tasks(app: &App) {
+    search::index::start(app);
+    account_changes::start(app);
+}
 
 fn routes() -> OpenApiRouter<App> {
     OpenApiRouter::new()

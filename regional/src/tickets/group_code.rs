@@ -44,6 +44,7 @@ struct GroupCode {
 /// Read the code for all tickets of a reservation
 ///
 /// It admits whichever tickets the reservation has at the time of the scan, so it outlasts a change of seats.
+/// A corrected email address replaces it.
 #[utoipa::path(
     get, path = "/v1/reservations/{id}/group-code", tag = "tickets", operation_id = "get_group_code",
     params(("id" = ReservationId, Path), GroupCodeQuery),
@@ -64,9 +65,9 @@ pub(super) async fn read(
     let found = handle.read(|show| {
         let reservation = show.reservations.get(&id)?;
         let tickets = reservation.tickets().filter(|ticket| !ticket.is_void()).count();
-        Some((access::owner(&authorized, id.show(), &reservation), tickets))
+        Some((access::owner(&authorized, id.show(), &reservation), tickets, show.edition(id)))
     });
-    let Some((owner, tickets)) = found else {
+    let Some((owner, tickets, edition)) = found else {
         return Err(handle.if_current(Problem::not_found("reservation")).await);
     };
     authorized.require_owner(owner, "reservation")?;
@@ -74,7 +75,7 @@ pub(super) async fn read(
     if tickets == 0 {
         return Err(handle.if_current(Refusal::WrongState(Obstacle::NothingAdmits)).await);
     }
-    let code = app.state::<TicketKeys>().group_code(id, tickets);
+    let code = app.state::<TicketKeys>().group_code(id, tickets, edition);
     Ok(match query.format {
         None | Some(CodeFormat::Json) => with_show_headers(&handle, Json(GroupCode { code, tickets })),
         Some(CodeFormat::Svg) => with_show_headers(&handle, svg(&code)?),

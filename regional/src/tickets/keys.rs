@@ -75,8 +75,8 @@ impl TicketKeys {
         short_code::of_ticket(&self.pair, ticket, seat)
     }
 
-    pub fn group_code(&self, reservation: ReservationId, tickets: usize) -> String {
-        short_code::of_group(&self.pair, reservation, tickets)
+    pub fn group_code(&self, reservation: ReservationId, tickets: usize, edition: u8) -> String {
+        short_code::of_group(&self.pair, reservation, tickets, edition)
     }
 
     /// What a token or a short code names, if a region of this platform has signed it.

@@ -98,9 +98,14 @@ pub(super) async fn read(
             .filter(|ticket| !ticket.is_void())
             .map(|ticket| (ticket.seat, reservation.category_of(ticket.seat)));
         let order = content::order(show, reservation, seats, &show.receipts_of(&reservation));
-        Some((access::owner(&authorized, id.show(), &reservation), order, show.plan.clone()))
+        Some((
+            access::owner(&authorized, id.show(), &reservation),
+            order,
+            show.plan.clone(),
+            show.edition(id),
+        ))
     });
-    let Some((owner, mut order, plan)) = found else {
+    let Some((owner, mut order, plan, edition)) = found else {
         return Err(handle.if_current(Problem::not_found("reservation")).await);
     };
     authorized.require_owner(owner, "reservation")?;
@@ -117,7 +122,7 @@ pub(super) async fn read(
         }
         TicketFormat::Pdf | TicketFormat::Pkpass | TicketFormat::Google => {
             app.require_version(SHORT_CODES)?;
-            order.code = app.state::<TicketKeys>().group_code(id, order.seats.len());
+            order.code = app.state::<TicketKeys>().group_code(id, order.seats.len(), edition);
             let (look, app) = (Look::of(&app, &plan.facts).await, app.clone());
             match format {
                 TicketFormat::Pkpass => draw(move || apple(&app, &order, &look, formats)).await??,

@@ -26,7 +26,8 @@ static LETTERS: LazyLock<Encoding> = LazyLock::new(|| {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Subject {
     Ticket(TicketId),
-    Group(ReservationId),
+    /// With the edition of the code.
+    Group(ReservationId, u8),
 }
 
 pub fn of_ticket(key: &Ed25519KeyPair, id: TicketId, seat: &str) -> String {
@@ -34,8 +35,10 @@ pub fn of_ticket(key: &Ed25519KeyPair, id: TicketId, seat: &str) -> String {
     sign(key, TICKET, (id.own(), id.show()), seat.as_bytes())
 }
 
-pub fn of_group(key: &Ed25519KeyPair, id: ReservationId, tickets: usize) -> String {
-    sign(key, GROUP, (id.own(), id.show()), &[u8::try_from(tickets).unwrap_or(u8::MAX)])
+pub fn of_group(key: &Ed25519KeyPair, id: ReservationId, tickets: usize, edition: u8) -> String {
+    let mut detail = vec![u8::try_from(tickets).unwrap_or(u8::MAX)];
+    detail.extend((edition > 0).then_some(edition));
+    sign(key, GROUP, (id.own(), id.show()), &detail)
 }
 
 fn sign(key: &Ed25519KeyPair, kind: &str, (own, show): ([u8; 10], ShowId), detail: &[u8]) -> String {
@@ -52,10 +55,11 @@ pub fn verify(text: &str, keys: &[[u8; 32]]) -> Option<Subject> {
     let (content, signature) = bytes.split_last_chunk::<64>()?;
     let (key_start, rest) = content.split_first_chunk::<2>()?;
     let (own, rest) = rest.split_first_chunk::<10>()?;
-    let show = ShowId(uuid::Uuid::from_bytes(*rest.first_chunk()?));
+    let (show, detail) = rest.split_first_chunk::<16>()?;
+    let show = ShowId(uuid::Uuid::from_bytes(*show));
     let subject = match kind {
         TICKET => Subject::Ticket(TicketId::of(show, own)?),
-        GROUP => Subject::Group(ReservationId::of(show, own)?),
+        GROUP => Subject::Group(ReservationId::of(show, own)?, detail.get(1).copied().unwrap_or(0)),
         _ => return None,
     };
     let signed = [CONTEXT, kind.as_bytes(), content].concat();
@@ -85,8 +89,13 @@ mod tests {
         let examples: serde_json::Value = serde_json::from_str(include_str!("short_codes.json")).unwrap();
         let ((pair, public), (ticket, group)) = (key(7), ids());
         assert_eq!(examples[ticket.to_string()], of_ticket(&pair, ticket, "Löge-3"));
-        assert_eq!(examples[group.to_string()], of_group(&pair, group, 4));
-        assert_eq!(verify(&of_group(&pair, group, 4), &[public]), Some(Subject::Group(group)));
+        assert_eq!(examples[group.to_string()], of_group(&pair, group, 4, 0));
+        for edition in [0, 3] {
+            assert_eq!(
+                verify(&of_group(&pair, group, 4, edition), &[public]),
+                Some(Subject::Group(group, edition))
+            );
+        }
     }
 
     #[test]

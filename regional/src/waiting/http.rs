@@ -16,7 +16,8 @@ use super::view::{WaitingDemand, WaitingEntry, entry_of, is_open};
 use crate::app::App;
 use crate::commands::{CallerContext, ErrorResponse, RequestOrigin, send_command, with_show_headers};
 use crate::origin::ClientAddress;
-use crate::reservations::{reference, require_confirmed_address};
+use crate::reservations::keeping::{self, Person};
+use crate::reservations::reference;
 
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -82,6 +83,8 @@ pub(super) async fn read(
 /// Needs a confirmed email address, and a show with too few free seats. Seats that come back are reserved for the first entry
 /// that they serve completely, and its customer gets a mail. Asking for fewer seats keeps your place; any other change moves you
 /// to the end. A repetition, or a request during an offer, changes nothing.
+///
+/// An address has one entry, and cannot join while it has unpaid seats of the show.
 #[utoipa::path(
     put, path = "/v1/shows/{id}/waiting-list/me", tag = "reservations", operation_id = "join_waiting_list",
     params(("id" = ShowId, Path)), request_body = WaitingWish,
@@ -89,7 +92,8 @@ pub(super) async fn read(
         (status = 200, description = "The entry", body = WaitingEntry),
         (status = 403, description = "`email-not-confirmed`, `forbidden`",
          body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 409, description = "`wrong-state`, `not-on-sale`, `seat-limit`, `address-limit`, `upgrade-not-finished`",
+        (status = 409, description = "`wrong-state`, `not-on-sale`, `seat-limit`, `address-limit`, `hold-limit`, \
+            `upgrade-not-finished`",
          body = ProblemDetails, content_type = "application/problem+json"),
     )
 )]
@@ -110,8 +114,9 @@ pub(super) async fn join(
             Problem::wrong_state("no-mail", "the cinema sends no mails, so it has no waiting list").into()
         );
     }
+    let customer = customer(&handle, &authorized)?;
     let command = Command::Waiting(WaitingCommand::Join(Application {
-        customer: customer(&handle, &authorized)?,
+        customer,
         wish: Wish { seats, wheelchair },
         origin: from.map(|from| app.origins.of(id, from)),
         reference: reference(),
@@ -123,8 +128,8 @@ pub(super) async fn join(
     if let Decision::Refuse(refusal) = decision {
         return Err(handle.if_current(refusal).await.into());
     }
-    require_confirmed_address(&app, authorized.actor()?.user()).await?;
-    respond(&send_command(&app, id, request).await?.handle, &authorized).await
+    let person = Person::confirmed(&app, authorized.actor()?.user()).await?;
+    respond(&keeping::send(&app, id, (customer, person), from, request).await?.handle, &authorized).await
 }
 
 /// Leave a waiting list

@@ -1,6 +1,5 @@
 //! The API of waiting lists. [`show::waiting`] has the rules, and an offer is an ordinary reservation.
 
-mod erasure;
 mod http;
 mod lists;
 #[cfg(test)]
@@ -14,8 +13,7 @@ use utoipa_axum::router::OpenApiRouter;
 use crate::app::App;
 use crate::feature::Feature;
 
-pub const FEATURE: Feature =
-    Feature { routes, permissions: PERMISSIONS, tasks: erasure::start, ..Feature::NONE };
+pub const FEATURE: Feature = Feature { routes, permissions: PERMISSIONS, ..Feature::NONE };
 
 const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/shows/{id}/waiting-list/me", Permission::Role("reservation", "create")),

@@ -23,7 +23,7 @@ async fn returned_seats_reach_those_who_wait_before_anybody_who_polls() {
         assert_eq!(ann.send("PUT", &mine, "1", wish(seats)).await.fields(), ["seats"]);
     }
     for (place, caller) in (1..).zip([&ann, &erased, &bob]) {
-        global.add_customer(caller.account, "Customer", "customer@example.org");
+        global.add_customer(caller.account, "Customer", &format!("customer{place}@example.org"));
         assert_eq!(caller.send("PUT", &mine, "1", wish(2)).await.code(), "email-not-confirmed");
         global.confirm_addresses();
         assert_eq!(caller.send("PUT", &mine, "1", wish(2)).await.body["place"], place);
@@ -41,7 +41,7 @@ async fn returned_seats_reach_those_who_wait_before_anybody_who_polls() {
     for caller in [&ann, &bob] {
         global.add_customer(caller.account, "Customer", "customer@example.org");
     }
-    super::erasure::pass(&office.region.app).await.unwrap();
+    crate::reservations::account_changes::follow_keepers(&office.region.app).await.unwrap();
     assert_eq!(bob.get(&mine).await.body["place"], 2);
 
     let cancel = |id: &Value| format!("/v1/reservations/{}/cancel", id.as_str().unwrap());

@@ -7,7 +7,7 @@ import { barcodeIn } from './barcode.ts';
 import { listOf, lists, loadShow, loadTickets, openLists } from './lists.ts';
 import { PATIENCE_MS, SEARCH_MS, within } from './patience.ts';
 import { readCode, type TicketClaims, verifyTicket } from './token.ts';
-import { admits, type KnownTicket, type Post, ticketsOfCode, type Verdict, whyClosed } from './verdict.ts';
+import { admits, isReplaced, type KnownTicket, type Post, ticketsOfCode, type Verdict, whyClosed } from './verdict.ts';
 
 /** The visitors of one code or booking. */
 export interface Party {
@@ -31,6 +31,7 @@ export async function identify(text: string, post: Post): Promise<Party | Verdic
   if (reason) return { reason, show: party.show, tickets: party.tickets() };
   // Some of a group may have passed another door.
   if (party.tickets().length > 1) await within(PATIENCE_MS, loadTickets(party.show.id));
+  if (claims && isReplaced(party.tickets(), claims)) return { reason: 'canceled', show: party.show, tickets: [] };
   return party;
 }
 

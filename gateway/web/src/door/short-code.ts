@@ -22,7 +22,7 @@ export function readShortCode(text: string): Signed | undefined {
     claims:
       kind === 'TK'
         ? { sub: idOf('tkt', id), show, seat: new TextDecoder().decode(detail) }
-        : { sub: idOf('rsv', id), show, seat: '', count: detail[0] ?? 0 },
+        : { sub: idOf('rsv', id), show, seat: '', count: detail[0] ?? 0, ...(!!detail[1] && { edition: detail[1] }) },
     message: Uint8Array.of(...new TextEncoder().encode(`marquee-code:${kind}`), ...content),
     signature: bytes.slice(-64),
     isKey: (_, key) => key[0] === content[0] && key[1] === content[1],

@@ -9,6 +9,8 @@ export interface TicketClaims {
   seat: string;
   /** Only for a group: its tickets when the code was made. */
   count?: number;
+  /** Only for a group whose code was replaced. */
+  edition?: number;
 }
 /** A code whose signature is not checked yet. */
 export interface Signed {

@@ -71,6 +71,10 @@ export function ticketsOfCode(known: KnownTicket[], { sub, seat, count }: Ticket
   return Array.from({ length: count }, (_, at) => ({ ...assumed, id: `${sub}/${at}`, reservation_id: sub }));
 }
 
+/** Whether the group has got a newer code, because its mail went to a wrong address. */
+export const isReplaced = (known: KnownTicket[], { sub, edition = 0 }: TicketClaims): boolean =>
+  known.some(ticket => ticket.reservation_id === sub && (ticket.edition ?? 0) > edition);
+
 /** Admits those that the list does not mark as used or void. */
 export function decideAlone(tickets: KnownTicket[]): Verdict {
   if (tickets.some(admits)) return { tickets: tickets.filter(admits), alone: true };

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 
 import { barcodeIn } from '../../src/door/barcode.ts';
 import { type PublicKey, verifyTicket } from '../../src/door/token.ts';
-import { decideAlone, type KnownTicket, ticketsOfCode, whyClosed } from '../../src/door/verdict.ts';
+import { decideAlone, isReplaced, type KnownTicket, ticketsOfCode, whyClosed } from '../../src/door/verdict.ts';
 
 const pair = (await crypto.subtle.generateKey('Ed25519', true, ['sign', 'verify'])) as CryptoKeyPair;
 const key = { ...(await crypto.subtle.exportKey('jwk', pair.publicKey)), kid: 'k1' } as unknown as PublicKey;
@@ -61,6 +61,10 @@ test('without the server, a genuine code admits those whom the list does not mar
   assert.deepEqual(results, ['canceled', 'already-admitted', 'c', 'd', 'c,d', 'C3']);
   assert.equal(decide('rsv_1', known.slice(0, 2)), 'already-admitted');
   assert.equal(ticketsOfCode(known, { ...claims, sub: 'rsv_2', count: 3 }).length, 3);
+  const reissued = known.map(ticket => ({ ...ticket, edition: 2 }));
+  const replaced = [0, 1, 2, 3].map(edition => isReplaced(reissued, { ...claims, sub: 'rsv_1', edition }));
+  assert.deepEqual(replaced, [true, true, false, false]);
+  assert.equal(isReplaced(reissued, { ...claims, sub: 'c' }), false);
 });
 
 test('a show admits from an hour before its start until its end, and at any time at its own door', () => {

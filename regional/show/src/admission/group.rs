@@ -17,6 +17,8 @@ use crate::{Event, Refusal, Show, WithId};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Party {
     Booking(ReservationId),
+    /// A booking whose code has a later [edition](Show::edition) than the first.
+    Reissued(ReservationId, u8),
     Barcode(Barcode),
     Tickets(BTreeSet<TicketId>),
 }
@@ -61,7 +63,9 @@ impl Show {
     pub fn tickets_of(&self, party: &Party) -> Vec<WithId<'_, Ticket>> {
         let ticket = |id| Some(self.ticket(id)?.1);
         match party {
-            Party::Booking(id) => self.reservations.get(id).into_iter().flat_map(WithId::tickets).collect(),
+            Party::Booking(id) | Party::Reissued(id, _) => {
+                self.reservations.get(id).into_iter().flat_map(WithId::tickets).collect()
+            }
             Party::Barcode(barcode) => self.tickets_of_barcode(barcode).filter_map(ticket).collect(),
             Party::Tickets(ids) => ids.iter().copied().filter_map(ticket).collect(),
         }
@@ -81,6 +85,18 @@ pub(crate) fn scan_group(
     if let Some((earlier, purpose)) = show.scanned_by(&scan.nonce) {
         let is_same = purpose == scan.purpose && tickets.iter().any(|ticket| ticket.id == earlier);
         return if is_same { Ok(Vec::new()) } else { Err(Refusal::NonceReused) };
+    }
+    let is_replaced = match scan.party {
+        Party::Booking(id) => show.edition(id) > 0,
+        Party::Reissued(id, edition) => show.edition(id) > edition,
+        Party::Barcode(_) | Party::Tickets(_) => false,
+    };
+    if is_replaced && !scan.force {
+        return Err(Refusal::TicketCanceled);
+    }
+    // Somebody has passed a door that was offline. The buyer's new tickets must still admit.
+    if is_replaced && tickets.iter().any(|ticket| ticket.is_void()) {
+        tickets.retain(|ticket| ticket.is_void());
     }
     let pass = |ticket, force| {
         let (nonce, at) = (scan.nonce.clone(), scan.at);

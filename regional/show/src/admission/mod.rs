@@ -5,6 +5,7 @@ mod decide;
 mod events;
 mod fold;
 mod group;
+mod reissue;
 mod state;
 mod used;
 
@@ -13,6 +14,8 @@ pub(crate) use decide::{check_in, exit, undo_scan};
 pub use events::ScanPurpose;
 pub(crate) use group::scan_group;
 pub use group::{GroupScan, Party};
+pub(crate) use reissue::reissue;
+pub use reissue::{AddressCorrection, Reissue};
 pub(crate) use state::ticket_at;
 pub use state::{Admission, Ticket, TicketStatus};
 pub(crate) use used::Interventions;

@@ -76,6 +76,9 @@ impl Show {
                     .replaced
                     .extend(moves.iter().map(|moved| (moved.ticket.own(), moved.void.own())));
             }
+            Event::TicketsReissued { tickets, .. } => {
+                self.interventions.replaced.extend(tickets.iter().map(|(void, new)| (new.own(), void.own())));
+            }
             Event::Canceled(canceled) => {
                 self.record_return(canceled.reservation, Some(&canceled.seats), by, group)
             }

@@ -1,7 +1,7 @@
 //! Decides the cancellation of a reservation, or of some of its seats.
 
 use jiff::Timestamp;
-use types::{ReservationId, UserId};
+use types::{RefundId, ReservationId, UserId};
 
 use super::commands::Cancel;
 use super::decide::{acts_as_staff, chosen, is_same, no_payment_under_way, numbers};
@@ -37,6 +37,21 @@ pub(crate) fn cancel(
     let canceling = cancellation(show, reservation, command.seats.as_deref(), by_staff, by, now, version)?;
     let refunds = spread(show, &reservation, canceling.quote.refund, refund_ids(command.refund));
     Ok(canceling.events(refunds))
+}
+
+/// Leaves the seats that a former member of staff may have held for a caller.
+pub(crate) fn release(
+    show: &Show,
+    reservation: ReservationId,
+    refund: RefundId,
+    now: Timestamp,
+    version: u32,
+) -> Result<Vec<Event>, Refusal> {
+    let order = show.reservations.get(&reservation).ok_or(Refusal::UnknownReservation)?;
+    if order.status != ReservationStatus::Reserved || order.stated_buyer().is_none() {
+        return Ok(Vec::new());
+    }
+    cancel(show, &Cancel { reservation, seats: None, by_staff: false, refund }, None, now, version)
 }
 
 /// A cancellation before its refund is spread over payments.

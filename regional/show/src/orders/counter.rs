@@ -7,12 +7,17 @@ use serde::{Deserialize, Serialize};
 use types::{ReservationId, UserId};
 
 use super::decide::{acts_as_staff, unpaid};
+use super::limits::{is_unpaid, within_limit};
 use super::state::{Reservation, ReservationStatus};
 use crate::life_cycle::on_sale;
 use crate::{Event, Refusal, SalesChannel, Show, WithId};
 
 /// A larger group asks the cinema, so that one customer cannot take the whole quota.
 const SEATS_OF_CUSTOMER: u32 = 10;
+/// Customers at one network address get half of the quota, but at least the seats of two parties.
+const LEAST_SEATS_OF_NETWORK: u32 = 2 * SEATS_OF_CUSTOMER;
+/// Only staff can give away the last fifth of the quota, so that the shop leaves seats for callers.
+const PART_FOR_STAFF: u32 = 5;
 
 /// The conditions for reserving now and paying at the counter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]
@@ -104,17 +109,52 @@ pub(crate) fn keep_for_counter(
 /// Whether `more` seats of the reservation can wait for the counter.
 pub(super) fn within_quota(
     show: &Show,
-    reservation: &Reservation,
+    reservation: &WithId<'_, Reservation>,
     more: usize,
     serves: bool,
 ) -> Result<(), Refusal> {
-    if !serves && waiting_seats(show.of_customer(reservation.buyer())) + more > SEATS_OF_CUSTOMER as usize {
-        return Err(Refusal::SeatLimit { limit: SEATS_OF_CUSTOMER });
-    }
     let share = show.plan.seats() * u32::from(show.counter_terms().quota_percent) / 100;
-    let quota = show.plan.facts.details.counter_quota.map_or(share, u32::from);
+    let mut quota = show.plan.facts.details.counter_quota.map_or(share, u32::from);
+    if !serves {
+        within_seats_of_person(show, reservation, more)?;
+        let limit = (quota / 2).max(LEAST_SEATS_OF_NETWORK);
+        if waiting_seats(show.of_origin(reservation.origin())) + more > limit as usize {
+            return Err(Refusal::AddressLimit { limit });
+        }
+        quota -= quota / PART_FOR_STAFF;
+    }
     let left = (quota as usize).saturating_sub(waiting_seats(show.reservations.values()));
     if more > left { Err(Refusal::CounterQuotaReached { left }) } else { Ok(()) }
+}
+
+/// Seats for the counter, offered seats and those on the waiting list count together.
+fn within_seats_of_person(
+    show: &Show,
+    reservation: &WithId<'_, Reservation>,
+    more: usize,
+) -> Result<(), Refusal> {
+    let person = reservation.buyer();
+    let (mut kept, mut bought, mut has_other_account) = (more, 0, false);
+    for order in show.of_customer(person) {
+        has_other_account |= order.customer != person;
+        if !is_unpaid(&order) {
+            bought += order.seats.len();
+        } else if order.pays_at_counter
+            || (order.id != reservation.id && show.waiting.offered(order.id).is_some())
+        {
+            kept += order.seats.len();
+        }
+    }
+    // The hold was checked before its account was known to be this person's.
+    if has_other_account {
+        within_limit(show, bought + kept)?;
+    }
+    let entries = show.waiting.queue().map(|entry| &entry.application);
+    let own = entries.filter(|it| person.is_some_and(|person| show.persons.are_one(person, it.customer)));
+    if kept + own.map(|it| usize::from(it.wish.seats)).sum::<usize>() > SEATS_OF_CUSTOMER as usize {
+        return Err(Refusal::SeatLimit { limit: SEATS_OF_CUSTOMER });
+    }
+    Ok(())
 }
 
 fn waiting_seats<'a>(reservations: impl Iterator<Item = WithId<'a, Reservation>>) -> usize {

@@ -44,7 +44,7 @@ pub(super) fn within_unpaid_limit(show: &Show, customer: Option<UserId>, more: u
     if held + more > limit { Err(Refusal::SeatLimit { limit: limit as u32 }) } else { Ok(()) }
 }
 
-fn is_unpaid(reservation: &WithId<'_, Reservation>) -> bool {
+pub(crate) fn is_unpaid(reservation: &WithId<'_, Reservation>) -> bool {
     reservation.status == ReservationStatus::Reserved
 }
 
@@ -71,7 +71,7 @@ pub(super) fn had(show: &Show, customer: Option<UserId>, now: Timestamp) -> Had 
     let mut had = Had { seats: 0, held_since: None };
     for reservation in show.of_customer(customer) {
         had.seats += reservation.seats.len();
-        // The quota limits the seats that wait for the counter, and the waiting list its offers.
+        // Reservations for the counter and offers are meant to last, so their seats are limited instead of their time.
         let is_hold = !reservation.has_tickets()
             && !reservation.pays_at_counter
             && show.waiting.offered(reservation.id).is_none();
@@ -111,7 +111,7 @@ fn hold_limit(show: &Show, now: Timestamp) -> Refusal {
 /// Customers behind one address together hold at most half of the hall without paying, the `more` new seats included.
 /// The other half stays available to everyone else, however many accounts one person has. A customer who is alone there
 /// has only the limits of a customer, so that a family fits into a small hall.
-pub(super) fn within_share_of_hall(
+pub(crate) fn within_share_of_hall(
     show: &Show,
     customer: Option<UserId>,
     origin: Option<Origin>,

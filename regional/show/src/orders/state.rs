@@ -183,11 +183,11 @@ impl Show {
         Some(Line { seat: line.seat, category, amount: line.amount, discount: line.discount })
     }
 
-    /// All reservations of the customer; none for a guest without an account. A contact address does not identify a
-    /// buyer, because it is not verified.
+    /// All reservations of the customer's linked accounts; none for a guest without an account. A contact address does not
+    /// identify a buyer, because it is not verified.
     pub fn of_customer(&self, customer: Option<UserId>) -> impl Iterator<Item = WithId<'_, Reservation>> {
-        let all =
-            customer.into_iter().flat_map(|customer| self.buyers.of_customer(&self.reservations, customer));
+        let accounts = customer.into_iter().flat_map(|customer| self.persons.accounts(customer));
+        let all = accounts.flat_map(|account| self.buyers.of_customer(&self.reservations, account));
         all.filter(|reservation| reservation.buyer().is_some())
     }
 

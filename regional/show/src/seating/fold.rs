@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use jiff::Timestamp;
-use types::ReservationId;
+use types::{ReservationId, TicketId};
 
 use super::events::{HallChange, SeatMove};
 use super::state::Seat;
@@ -57,13 +57,23 @@ impl Show {
         }
         *seat = Seat::sold(slot);
         self.seat_holds.sold(to);
+        self.replace_ticket(slot, void, ticket, to)
+    }
+
+    pub(crate) fn replace_ticket(
+        &mut self,
+        slot: Slot,
+        void: TicketId,
+        ticket: TicketId,
+        seat: u32,
+    ) -> Result<(), String> {
         let place = self.ticket_place(void).filter(|(holder, _)| *holder == slot);
         let (_, at) = place.ok_or("a ticket of another reservation is replaced")?;
         let tickets = &mut self.reservations[slot].tickets;
         let old = &mut tickets[at as usize];
         let new = Ticket {
             own: ticket.own(),
-            seat: to,
+            seat,
             status: old.status,
             passages: std::mem::take(&mut old.passages),
             admission: old.admission,

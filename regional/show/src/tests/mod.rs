@@ -19,11 +19,13 @@ mod model;
 mod movements;
 mod orders;
 mod partial_payments;
+mod persons;
 mod programme;
 #[path = "../../../pure.rs"]
 mod pure;
 mod records;
 mod refusals;
+mod reissues;
 mod rights;
 mod rules;
 mod samples;

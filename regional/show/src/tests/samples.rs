@@ -21,6 +21,7 @@ pub(super) const ALL: &[&str] = &[
     super::imports::FORMAT_1_IMPORTS,
     super::programme::FORMAT_1_PROGRAMME,
     super::waiting::FORMAT_1_WAITING,
+    super::reissues::FORMAT_1_PERSONS,
 ];
 
 pub(super) fn folded(sample: &str) -> Show {

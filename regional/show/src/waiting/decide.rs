@@ -4,10 +4,10 @@ use jiff::Timestamp;
 use types::UserId;
 
 use super::events::{Application, MAX_SEATS, WaitingEvent};
-use super::offers::{Supply, open_offers, within_seat_limit};
+use super::offers::{Supply, may_hold, open_offers};
 use super::state::{Entry, Progress};
 use crate::life_cycle::on_sale;
-use crate::orders::within_address_limit;
+use crate::orders::{is_unpaid, within_address_limit};
 use crate::{Event, Obstacle, Refusal, SalesChannel, Show};
 
 /// Offers to all of them fit into one entry of the journal.
@@ -77,12 +77,12 @@ fn join(show: &Show, application: &Application, now: Timestamp) -> Result<Vec<Wa
     if Supply::free(show).serves(wish) {
         return Err(Refusal::WrongState(Obstacle::SeatsAvailable));
     }
-    within_limits(show, application)?;
+    within_limits(show, application, now)?;
     events.push(WaitingEvent::Joined(application.clone()));
     Ok(events)
 }
 
-fn within_limits(show: &Show, new: &Application) -> Result<(), Refusal> {
+fn within_limits(show: &Show, new: &Application, now: Timestamp) -> Result<(), Refusal> {
     let others =
         || show.waiting.queue().map(|entry| &entry.application).filter(|it| it.customer != new.customer);
     let is_full = |limit: usize, counts: &dyn Fn(&Application) -> bool| {
@@ -90,14 +90,21 @@ fn within_limits(show: &Show, new: &Application) -> Result<(), Refusal> {
         others().filter(|other| counts(other)).count() >= limit || ever >= limit * TURNS
     };
     let is_at_address = |other: &Application| new.origin.is_some() && other.origin == new.origin;
+    let is_own = |other: &Application| show.persons.are_one(new.customer, other.customer);
+    // Otherwise a customer could turn a hold into an offer, and each offer into the next one.
+    if show.of_customer(Some(new.customer)).any(|order| is_unpaid(&order)) {
+        return Err(Refusal::WrongState(Obstacle::HoldsSeats));
+    }
+    if others().any(is_own) {
+        return Err(Refusal::WrongState(Obstacle::AlreadyWaiting));
+    }
     if is_full(MAX_WAITING, &|_| true) {
         return Err(Refusal::WrongState(Obstacle::WaitingListFull));
     }
-    if is_full(MAX_WAITING_AT_ADDRESS, &is_at_address) || is_full(1, &|other| other.customer == new.customer)
-    {
+    if is_full(MAX_WAITING_AT_ADDRESS, &is_at_address) || is_full(1, &is_own) {
         return Err(Refusal::WrongState(Obstacle::JoinedTooOften));
     }
-    within_seat_limit(show, new)?;
+    may_hold(show, new, now)?;
     let wanted =
         others().filter(|other| is_at_address(other)).chain([new]).map(|it| usize::from(it.wish.seats));
     within_address_limit(show, Some(new.customer), new.origin, wanted.sum())

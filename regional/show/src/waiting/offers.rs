@@ -7,7 +7,7 @@ use types::ReservationId;
 
 use super::decide::check_open;
 use super::events::{Application, WaitingEvent, Wish};
-use crate::orders::within_limit;
+use crate::orders::{within_limit, within_share_of_hall};
 use crate::seating::{DEFAULT_CATEGORY, best_among};
 use crate::{
     CommandRecord, Event, PriceLine, Refusal, Reservation, ReservationStatus, SalesChannel, SeatLine,
@@ -26,8 +26,7 @@ pub fn next_offer(show: &Show, now: Timestamp) -> Option<CommandRecord> {
     }
     let (supply, mut served) = (Supply::free(show), BTreeMap::new());
     let first = show.waiting.queue().map(|entry| &entry.application).find(|it| {
-        *served.entry(it.wish).or_insert_with(|| supply.serves(it.wish))
-            && within_seat_limit(show, it).is_ok()
+        *served.entry(it.wish).or_insert_with(|| supply.serves(it.wish)) && may_hold(show, it, now).is_ok()
     })?;
     let mut ids = (0..=u32::MAX).map(|n| ReservationId::new(show.id(), now, first.chance.wrapping_add(n)));
     let reservation = ids.find(|id| !show.reservations.contains_key(id))?;
@@ -55,8 +54,11 @@ pub fn next_offer(show: &Show, now: Timestamp) -> Option<CommandRecord> {
     })
 }
 
-pub(super) fn within_seat_limit(show: &Show, application: &Application) -> Result<(), Refusal> {
-    within_limit(show, show.seats_of(Some(application.customer)) + usize::from(application.wish.seats))
+/// An offer has the limits of a hold. They apply on joining, and again when it is the entry's turn.
+pub(super) fn may_hold(show: &Show, application: &Application, now: Timestamp) -> Result<(), Refusal> {
+    let (customer, seats) = (Some(application.customer), usize::from(application.wish.seats));
+    within_limit(show, show.seats_of(customer) + seats)?;
+    within_share_of_hall(show, customer, application.origin, seats, now)
 }
 
 fn deadline(show: &Show, begins_at: Timestamp, now: Timestamp) -> Timestamp {

@@ -32,6 +32,7 @@ export function Address({ reservation }: { reservation: Reservation }) {
           reservation={reservation}
           name={user.name}
           draft={draft}
+          present={email}
           onChanged={email => update(user => ({ ...user, email }))}
           onClose={() => setDraft(undefined)}
         />

@@ -22,6 +22,7 @@ interface Props {
   reservation: Reservation;
   name: string;
   draft: string;
+  present: string;
   onChanged: (email: string) => void;
   onClose: () => void;
 }
@@ -46,7 +47,16 @@ async function holdAsNewGuest(reservation: Reservation, email: string, name: str
   location.replace(held ? `/reservations/${held.id}` : `/shows/${show_id}?seats=${names}`);
 }
 
-export function CorrectionDialog({ reservation, name, draft, onChanged, onClose }: Props) {
+/** The codes on this page end with those in the old mail, a few seconds after the correction. */
+async function showNewTickets({ id, tickets }: Reservation): Promise<void> {
+  for (let secs = 0; secs < 15; secs++) {
+    await new Promise(resolve => setTimeout(resolve, 1000));
+    const order = await call('get', '/v1/reservations/{id}', { path: { id } });
+    if (order.tickets.length > tickets.length) return location.reload();
+  }
+}
+
+export function CorrectionDialog({ reservation, name, draft, present, onChanged, onClose }: Props) {
   const [email, setEmail] = useState(draft);
   const [isLate, setLate] = useState(false);
   const { status, exchanged_from, pay_at_counter, reference } = reservation;
@@ -60,7 +70,10 @@ export function CorrectionDialog({ reservation, name, draft, onChanged, onClose 
       if (!(error instanceof Problem && error.status === 403)) throw error;
       return isLate ? holdAsNewGuest(reservation, body.email, name) : setLate(true);
     }
-    if (status === 'paid') await call('post', '/v1/auth/guest/links', { body });
+    if (status === 'paid') {
+      await call('post', '/v1/auth/guest/links', { body });
+      if (body.email !== present) await showNewTickets(reservation);
+    }
     onClose();
   });
   return (

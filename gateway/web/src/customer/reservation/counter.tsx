@@ -52,8 +52,11 @@ export function CounterChoice({ reservation, show, isOnlyWay, onKept }: ChoicePr
     -(show?.sale_ends_min?.counter ?? 0),
   );
   const isPossible = !exchanged_from && !(show && now >= beginsAt(show) - minutes * 60_000);
+  // Customers need not know whose share of the quota is used up.
+  const code = problem?.code === 'address-limit' ? 'counter-quota-reached' : problem?.code;
+  const refusal = problem && text.problems[String(code === 'wrong-state' ? problem.members.reason : code)];
   // The usual words of a refusal suggest paying here.
-  if (isOnlyWay && (!isPossible || (problem && text.problems[problem.code]))) {
+  if (isOnlyWay && (!isPossible || refusal)) {
     return (
       <p class="notice" role="alert">
         {text.only} {text.buyThere(reservation.reference)}
@@ -72,7 +75,7 @@ export function CounterChoice({ reservation, show, isOnlyWay, onKept }: ChoicePr
       </p>
       {problem ? (
         <p class="notice bad" role="alert">
-          {text.problems[problem.code] ?? problemText(problem)}
+          {refusal ?? problemText(problem)}
         </p>
       ) : (
         awaitsLink && (

@@ -18,7 +18,8 @@ export const corrections: typeof en = {
 
   confirmation: 'Bestätigung',
   address: 'E-Mail-Adresse',
-  addressHint: 'Hier können Sie sie berichtigen. Leer: die Adresse, die der Kunde angegeben hat.',
+  addressHint:
+    'Hier können Sie sie berichtigen; der Code in der alten Mail wird dann ungültig. Leer: die Adresse, die der Kunde angegeben hat.',
   withLink: 'Die Mail enthält einen Link zu den Tickets. Bei Kunden mit Passwort gilt die Adresse ihres Kontos.',
   withCode: 'Die Mail enthält die Tickets. Bitte die Adresse prüfen.',
   whenPaid: 'Die Buchung ist nicht bezahlt. Die Mail folgt nach der Zahlung.',

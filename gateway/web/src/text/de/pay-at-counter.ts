@@ -16,6 +16,8 @@ export const payAtCounter: typeof en = {
     'counter-quota-reached':
       'Für diese Vorstellung lassen sich keine weiteren Plätze reservieren. Sie können sie aber jetzt kaufen.',
     'counter-not-offered': 'Diese Plätze lassen sich nicht mehr reservieren. Sie können sie aber jetzt kaufen.',
+    'too-many-unpaid':
+      'Sie oder andere in Ihrem Netzwerk haben in diesem Kino zu viele offene Reservierungen oder Wartelistenplätze. Sie können jetzt kaufen.',
     'seat-limit': 'Ohne Zahlung können Sie zehn Plätze reservieren. Für mehr bezahlen Sie jetzt oder rufen im Kino an.',
   },
 };

@@ -36,6 +36,11 @@ export const waiting: typeof en = {
     'no-such-seats': 'So viele solcher Plätze gibt es online nicht. Bitte fragen Sie das Kino.',
     'waiting-list-paused': 'Das Kino hat die Warteliste dieser Vorstellung angehalten.',
     'waiting-list-full': 'Die Warteliste ist voll.',
+    'holds-seats': 'Sie haben unbezahlte Plätze für diese Vorstellung. Bitte zuerst bezahlen oder freigeben.',
+    'already-waiting':
+      'Ihre E-Mail-Adresse steht schon auf der Liste. Wir schreiben Ihnen, wenn Sie an der Reihe sind.',
+    'too-many-unpaid':
+      'Sie oder andere in Ihrem Netzwerk haben in diesem Kino zu viele offene Reservierungen oder Wartelistenplätze.',
     'joined-too-often': 'Sie oder andere in Ihrem Netzwerk haben sich zu oft eingetragen.',
     'no-mail': 'Dieses Kino führt keine Warteliste.',
   },

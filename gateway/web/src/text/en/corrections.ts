@@ -18,7 +18,8 @@ export const corrections = {
 
   confirmation: 'Confirmation',
   address: 'Email address',
-  addressHint: 'Correct it here. Empty: the address that the customer gave.',
+  addressHint:
+    'Correct it here; the code in the old mail then stops working. Empty: the address that the customer gave.',
   withLink: 'The mail has a link to the tickets. For customers with a password the address is that of their account.',
   withCode: 'The mail contains the tickets. Check the address.',
   whenPaid: 'The booking is not paid. The mail follows after the payment.',

@@ -13,6 +13,8 @@ export const payAtCounter = {
   problems: {
     'counter-quota-reached': 'No more seats of this show can be reserved without paying. You can still buy them now.',
     'counter-not-offered': 'These seats can no longer be reserved without paying. You can still buy them now.',
+    'too-many-unpaid':
+      'You, or others on your network, have too many open reservations or waiting lists at this cinema. You can still buy now.',
     'seat-limit': 'You can reserve ten seats without paying. For more, pay now or call the cinema.',
   } as Record<string, string>,
 };

@@ -33,6 +33,10 @@ export const waiting = {
     'no-such-seats': 'This show does not sell that many such seats online. Please ask the cinema.',
     'waiting-list-paused': 'The cinema has paused the waiting list of this show.',
     'waiting-list-full': 'The waiting list is full.',
+    'holds-seats': 'You have unpaid seats for this show. Pay for them or release them first.',
+    'already-waiting': 'Your email address is on this list already. We will write when it is your turn.',
+    'too-many-unpaid':
+      'You, or others on your network, have too many open reservations or waiting lists at this cinema.',
     'joined-too-often': 'You, or others on your network, have joined this list too often.',
     'no-mail': 'This cinema has no waiting list.',
   },

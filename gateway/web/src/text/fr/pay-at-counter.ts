@@ -15,6 +15,8 @@ export const payAtCounter: typeof en = {
   problems: {
     'counter-quota-reached': 'Il n’y a plus de places à réserver sans payer. Vous pouvez encore les acheter.',
     'counter-not-offered': 'Ces places ne peuvent plus être réservées sans payer. Vous pouvez encore les acheter.',
+    'too-many-unpaid':
+      'Trop de réservations ou d’inscriptions en attente dans ce cinéma, de votre part ou depuis votre réseau. L’achat reste possible.',
     'seat-limit': 'Vous pouvez réserver dix places sans payer. Au-delà, payez maintenant ou appelez le cinéma.',
   },
 };

@@ -36,6 +36,10 @@ export const waiting: typeof en = {
     'no-such-seats': 'Il n’y a pas autant de places de ce type en ligne. Contactez le cinéma.',
     'waiting-list-paused': 'Le cinéma a suspendu la liste d’attente de cette séance.',
     'waiting-list-full': 'La liste d’attente est complète.',
+    'holds-seats': 'Vous avez des places non payées pour cette séance. Payez-les ou libérez-les d’abord.',
+    'already-waiting': 'Votre adresse est déjà sur la liste. Nous vous écrirons quand ce sera votre tour.',
+    'too-many-unpaid':
+      'Trop de réservations ou d’inscriptions en attente dans ce cinéma, de votre part ou depuis votre réseau.',
     'joined-too-often': 'Trop d’inscriptions de votre part ou depuis votre réseau.',
     'no-mail': 'Ce cinéma n’a pas de liste d’attente.',
   },

@@ -13,6 +13,7 @@ export const payAtCounter: typeof en = {
   problems: {
     'counter-quota-reached': '窓口払いの予約枠は終了しました。今すぐのご購入は可能です。',
     'counter-not-offered': '窓口払いの受付は終了しました。今すぐのご購入は可能です。',
+    'too-many-unpaid': 'お客様または同じ回線からの予約とキャンセル待ちが上限に達しました。購入は可能です。',
     'seat-limit': '窓口払いは10席までです。超える場合は今すぐ支払うか、映画館にお電話ください。',
   },
 };

@@ -14,6 +14,8 @@ export const payAtCounter: typeof en = {
   problems: {
     'counter-quota-reached': 'Na ten seans nie można już rezerwować bez płacenia. Nadal możesz kupić bilety.',
     'counter-not-offered': 'Tych miejsc nie można już rezerwować bez płacenia. Nadal możesz kupić bilety.',
+    'too-many-unpaid':
+      'Za dużo otwartych rezerwacji lub zapisów w tym kinie od Ciebie lub z Twojej sieci. Nadal możesz kupić bilety.',
     'seat-limit': 'Bez płacenia zarezerwujesz do 10 miejsc. Chcesz więcej? Zapłać teraz lub zadzwoń do kina.',
   },
 };

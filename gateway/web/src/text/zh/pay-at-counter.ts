@@ -13,6 +13,7 @@ export const payAtCounter: typeof en = {
   problems: {
     'counter-quota-reached': '本场柜台付款名额已满，仍可直接购买。',
     'counter-not-offered': '这些座位已无法先订后付，仍可直接购买。',
+    'too-many-unpaid': '您或同一网络的用户在本影院的预订和候补过多。您仍可立即购买。',
     'seat-limit': '先订后付最多 10 个座位。如需更多，请立即付款或致电影院。',
   },
 };

@@ -209,7 +209,9 @@ impl Slow {
     }
 
     fn of_customer(&self, customer: Option<UserId>) -> Vec<&Booking> {
-        self.bookings.values().filter(|b| customer.is_some() && b.customer == customer).collect()
+        let is_own =
+            |b: &&Booking| b.customer.zip(customer).is_some_and(|(one, other)| self.are_one(one, other));
+        self.bookings.values().filter(is_own).collect()
     }
 
     /// When a free seat may be held again from an address where it was held for two hold times or more, by any number
@@ -460,6 +462,8 @@ impl Slow {
             Command::ScanGroup(_) => unreachable!("no story has groups"),
             Command::Basket(_) => unreachable!("no story has baskets"),
             Command::ImportCards(_) | Command::ImportTickets { .. } => unreachable!("no story has imports"),
+            Command::Reissue(_) | Command::Release { .. } => unreachable!("no story changes an account"),
+            Command::LinkAccounts { account, others } => self.against_linking(*account, others, &mut reasons),
             Command::Waiting(command) => self.against_waiting(command, now, &mut reasons),
             Command::Voucher(command) => self.against_voucher(*command, now, &mut reasons),
             Command::KeepForCounter { reservation, .. } => {
@@ -1193,6 +1197,8 @@ impl Slow {
             Command::ScanGroup(_) => unreachable!("no story has groups"),
             Command::Basket(_) => unreachable!("no story has baskets"),
             Command::ImportCards(_) | Command::ImportTickets { .. } => unreachable!("no story has imports"),
+            Command::Reissue(_) | Command::Release { .. } => unreachable!("no story changes an account"),
+            Command::LinkAccounts { account, others } => self.links(*account, others),
             Command::Waiting(command) => self.waits(command),
             Command::Voucher(command) => self.uses_voucher(*command, now),
             Command::KeepForCounter { reservation, .. } => self.keeps(*reservation),

@@ -70,6 +70,7 @@ const NAMES: [&str; 23] = [
 #[derive(Clone, Debug)]
 pub enum Step {
     Wait(crate::waiting::WaitingCommand),
+    Link(u8, u8),
     Reserve {
         buyer: u8,
         seats: Vec<u8>,
@@ -207,7 +208,7 @@ pub enum Step {
 fn any_facts() -> impl Strategy<Value = Facts> {
     let limit = prop_oneof![Just(None), Just(Some(1)), Just(Some(3)), Just(Some(6))];
     let currency = prop::sample::select(&CURRENCIES[..]);
-    let version = prop_oneof![4 => Just(MONEY), 1 => Just(ORDERS)];
+    let version = prop_oneof![3 => Just(types::version::NEWEST), 1 => Just(MONEY), 1 => Just(ORDERS)];
     (limit, any::<bool>(), any::<bool>(), prop::bool::weighted(0.1), currency, tariffs(), version).prop_map(
         |(limit, single_gap_rule, re_entry, free, currency, tariff, version)| Facts {
             limit,
@@ -641,6 +642,9 @@ impl Step {
                 Command::ChangeShow(ChangeShow { terms: Some(terms.stored()), ..ChangeShow::default() })
             }
             Self::Wait(command) => Command::Waiting(command.clone()),
+            Self::Link(one, other) => {
+                Command::LinkAccounts { account: person(*one), others: vec![person(*other)] }
+            }
             Self::Delay { minutes } => Command::Delay { minutes: *minutes },
             Self::Approach { minutes } => {
                 stage.now = now.max(stage.show.starts_at - SignedDuration::from_mins((*minutes).into()));

@@ -89,11 +89,27 @@ impl Slow {
         reasons: &mut Reasons,
     ) {
         let waiting = |b: &Booking| if b.is_kept && b.tickets.is_empty() { b.seats.len() } else { 0 };
-        if !by_staff && self.of_customer(booking.customer).into_iter().map(waiting).sum::<usize>() + more > 10
-        {
-            reasons.refusals.push(Refusal::SeatLimit { limit: 10 });
+        let mut quota = self.names.len() * usize::from(self.counter().quota_percent) / 100;
+        if !by_staff {
+            quota = (quota * 4).div_ceil(5);
+            let own = self.of_customer(booking.customer);
+            let is_own = |other: UserId| booking.customer.is_some_and(|one| self.are_one(one, other));
+            let offers = self.open_offers().into_iter().map(|id| &self.bookings[&id]);
+            let offers = offers.filter(|b| !std::ptr::eq(*b, booking) && b.customer.is_some_and(is_own));
+            let kept =
+                more + own.iter().copied().map(waiting).chain(offers.map(|b| b.seats.len())).sum::<usize>();
+            let wishes = self.list.queue.iter().filter(|it| is_own(it.customer));
+            if kept + wishes.map(|it| usize::from(it.wish.seats)).sum::<usize>() > 10 {
+                reasons.refusals.push(Refusal::SeatLimit { limit: 10 });
+            }
+            let bought: usize = own.iter().filter(|b| !b.tickets.is_empty()).map(|b| b.seats.len()).sum();
+            if let Some(limit) = self.facts.rules.max_seats_per_customer
+                && own.iter().any(|b| b.customer != booking.customer)
+                && bought + kept > limit as usize
+            {
+                reasons.refusals.push(Refusal::SeatLimit { limit });
+            }
         }
-        let quota = self.names.len() * usize::from(self.counter().quota_percent) / 100;
         let taken: usize = self.bookings.values().map(waiting).sum();
         if taken + more > quota {
             reasons.refusals.push(Refusal::CounterQuotaReached { left: quota.saturating_sub(taken) });

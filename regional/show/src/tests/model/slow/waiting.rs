@@ -7,12 +7,33 @@ use crate::waiting::{Application, WaitingCommand, Wish};
 pub struct List {
     pub queue: Vec<Application>,
     joins: Vec<UserId>,
+    /// The accounts of each person who has several.
+    persons: Vec<Vec<UserId>>,
     is_paused: bool,
     /// With their numbers of seats.
     pub offers: BTreeMap<ReservationId, usize>,
 }
 
 impl Slow {
+    pub(super) fn are_one(&self, one: UserId, other: UserId) -> bool {
+        one == other || self.list.persons.iter().any(|all| all.contains(&one) && all.contains(&other))
+    }
+
+    pub(super) fn against_linking(&self, account: UserId, others: &[UserId], reasons: &mut Reasons) {
+        reasons.already = others.iter().all(|other| self.are_one(account, *other));
+        if !reasons.already && self.version < 4 {
+            reasons.refusals.push(Refusal::UpgradeNotFinished);
+        }
+    }
+
+    pub(super) fn links(&mut self, account: UserId, others: &[UserId]) {
+        let named = [&[account][..], others].concat();
+        let (joined, mut rest): (Vec<_>, Vec<_>) =
+            self.list.persons.drain(..).partition(|all| all.iter().any(|one| named.contains(one)));
+        rest.push([joined.concat(), named].concat());
+        self.list.persons = rest;
+    }
+
     fn wish_of(&self, customer: UserId) -> Option<Wish> {
         self.list.queue.iter().find(|it| it.customer == customer).map(|it| it.wish)
     }
@@ -22,7 +43,7 @@ impl Slow {
             .is_some_and(|had| had.wheelchair == new.wish.wheelchair && had.seats > new.wish.seats)
     }
 
-    fn open_offers(&self) -> Vec<ReservationId> {
+    pub(super) fn open_offers(&self) -> Vec<ReservationId> {
         let is_open = |b: &Booking| b.status == ReservationStatus::Reserved && !b.is_kept;
         self.list.offers.keys().copied().filter(|id| is_open(&self.bookings[id])).collect()
     }
@@ -86,11 +107,20 @@ impl Slow {
                 if reasons.already || self.is_reduction(new) {
                     return;
                 }
-                let joins = self.list.joins.iter().filter(|customer| **customer == new.customer).count();
+                let joins =
+                    self.list.joins.iter().filter(|customer| self.are_one(**customer, new.customer)).count();
+                let holds = self
+                    .of_customer(Some(new.customer))
+                    .iter()
+                    .any(|b| b.status == ReservationStatus::Reserved);
+                let is_twin =
+                    |it: &Application| it.customer != new.customer && self.are_one(it.customer, new.customer);
                 for (applies, obstacle) in [
                     (self.list.is_paused, Obstacle::WaitingListPaused),
                     (!self.suffice(&self.names, new.wish), Obstacle::NoSuchSeats),
                     (self.suffice(&self.free_names(), new.wish), Obstacle::SeatsAvailable),
+                    (holds, Obstacle::HoldsSeats),
+                    (self.list.queue.iter().any(is_twin), Obstacle::AlreadyWaiting),
                     (joins >= 5, Obstacle::JoinedTooOften),
                 ] {
                     reasons.refusals.extend(applies.then_some(Refusal::WrongState(obstacle)));

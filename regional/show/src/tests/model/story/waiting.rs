@@ -11,6 +11,7 @@ pub fn stories_of_waiting(steps: usize) -> impl Strategy<Value = (Facts, Vec<Ste
     let step = prop_oneof![
         30 => step(),
         16 => join.prop_map(Step::Wait),
+        2 => (0..8_u8, 0..8_u8).prop_map(|(one, other)| Step::Link(one, other)),
         2 => (0..8_u8).prop_map(|buyer| Step::Wait(WaitingCommand::Leave(person(buyer)))),
         1 => prop::bool::weighted(0.3).prop_map(|paused| Step::Wait(WaitingCommand::Pause(paused))),
         4 => (0..21_u8).prop_map(|seat| Step::Unblock { seats: vec![seat] }),

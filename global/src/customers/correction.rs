@@ -1,0 +1,20 @@
+//! Has the regions replace the ticket codes that were mailed to a guest's former address.
+
+use common::{SessionId, UserId};
+use deadpool_postgres::Transaction;
+
+use crate::accounts::sessions;
+use crate::app::App;
+use crate::fault::Result;
+use crate::{db, feed};
+
+/// The caller holds the feed's lock, and publishes the returned position after the commit.
+pub async fn record(app: &App, tx: &Transaction<'_>, guest: UserId, own: SessionId) -> Result<i64> {
+    let sql = "UPDATE users SET address_corrected_at = $2 WHERE id = $1";
+    db::run(tx, sql, &[&guest.0, &common::clock::now()]).await?;
+    // A session from a link in the old mail could read the new codes.
+    let ended = sessions::end_all(tx, guest, Some(own)).await?;
+    feed::store::revoke_sessions(tx, &ended, app.tokens_expired_at()).await?;
+    // Regions ask about every account that a revocation names. This one voids no token.
+    feed::store::revoke_user(tx, guest, 0, app.tokens_expired_at()).await
+}
