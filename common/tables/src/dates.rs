@@ -82,9 +82,7 @@ pub fn meanings(text: &str) -> Vec<(Option<Order>, Date)> {
     if folded.len() == 8 && folded.bytes().all(|b| b.is_ascii_digit()) {
         return meanings(&format!("{}-{}-{}", &folded[..4], &folded[4..6], &folded[6..]));
     }
-    let is_separator = |c: char| c.is_whitespace() || matches!(c, ',' | '-' | '.' | '/' | '年' | '月' | '日');
-    let mut parts: Vec<&str> =
-        folded.split(is_separator).filter(|part| !part.is_empty() && !matches!(*part, "de" | "of")).collect();
+    let mut parts = parts(folded);
     // `Sunday, March 15, 2026`
     if parts.len() == 4 && parts[0].chars().all(char::is_alphabetic) {
         parts.remove(0);
@@ -95,7 +93,7 @@ pub fn meanings(text: &str) -> Vec<(Option<Order>, Date)> {
     let day = |part: &str| number(part.trim_end_matches(|c: char| c.is_ascii_alphabetic()));
     let certain = match (month(a), month(b)) {
         (Some(month), None) => day(b).and_then(|day| date(c, month, day)),
-        (None, Some(month)) if a.len() == 4 => day(c).and_then(|day| date(a, month, day)),
+        (None, Some(month)) if a.len() == 4 && day(a).is_none() => day(c).and_then(|day| date(a, month, day)),
         (None, Some(month)) => day(a).and_then(|day| date(c, month, day)),
         (Some(_), Some(_)) => None,
         (None, None) => {
@@ -120,6 +118,13 @@ pub fn meanings(text: &str) -> Vec<(Option<Order>, Date)> {
     certain.into_iter().map(|date| (None, date)).collect()
 }
 
+/// The words and numbers of a date.
+pub fn parts(folded: &str) -> Vec<&str> {
+    let is_separator = |c: char| c.is_whitespace() || matches!(c, ',' | '-' | '.' | '/' | '年' | '月' | '日');
+
+    folded.split(is_separator).filter(|part| !part.is_empty() && !matches!(*part, "de" | "of")).collect()
+}
+
 fn date(year: &str, month: i8, day: i8) -> Option<Date> {
     if !year.bytes().all(|b| b.is_ascii_digit()) {
         return None;
@@ -135,7 +140,7 @@ fn date(year: &str, month: i8, day: i8) -> Option<Date> {
 }
 
 /// The month whose name is or begins with this word of at least three letters.
-fn month(word: &str) -> Option<i8> {
+pub fn month(word: &str) -> Option<i8> {
     let is_meant = |names: &str| word.len() >= 3 && names.split(' ').any(|name| name.starts_with(word));
     let mut found = (1..).zip(MONTHS).filter(|(_, names)| is_meant(names)).map(|(number, _)| number);
     // `jui` begins two French months.

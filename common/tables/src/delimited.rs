@@ -2,8 +2,7 @@
 
 use csv::{ByteRecord, ReaderBuilder};
 
-use crate::columns::{self, Field};
-use crate::{Cell, MAX_COLUMNS, Record, Records, Refusal};
+use crate::{Cell, Field, MAX_COLUMNS, Record, Records, Refusal, columns, resaved};
 
 const DELIMITERS: [u8; 4] = [b',', b';', b'\t', b'|'];
 /// The part of a file in which the delimiter is searched.
@@ -20,13 +19,18 @@ impl Delimited {
     /// Takes the delimiter with which a line names the most fields, or else has the most columns.
     pub fn new(text: &[u8], fields: &'static [Field]) -> Self {
         let start = &text[..text.len().min(START_BYTES)];
-        let rank = |delimiter: &u8| {
-            let trial = Self::with(start, *delimiter);
-            let header = columns::find_header(trial.records(), fields);
-            header.map(|(score, record)| (score, record.cells.len()))
+        let header = |delimiter: u8| {
+            let trial = Self::with(start, delimiter);
+            columns::find_header(trial.records(), fields).map(|(score, record)| (delimiter, score, record))
         };
         // Of equal ones the last is taken, which must be the comma.
-        Self::with(text, DELIMITERS.into_iter().rev().max_by_key(rank).unwrap_or(b','))
+        let headers = DELIMITERS.into_iter().rev().filter_map(header);
+        let Some((delimiter, _, header)) =
+            headers.max_by_key(|(_, score, record)| (*score, record.cells.len()))
+        else {
+            return Self::with(text, b',');
+        };
+        Self::with(resaved::restored(text, &header, delimiter).as_deref().unwrap_or(text), delimiter)
     }
 
     /// Removes spaces at the start of values, behind which the parser would not see a quotation mark.

@@ -55,6 +55,10 @@ fn start_of_period(start: &str, end: &str) -> Option<Time> {
 
 /// `20:15`, `20.15 Uhr`, `20h15`, `8:15 pm`, `8 p.m.`, `20:15:00.000`.
 fn clock(text: &str) -> Option<Time> {
+    // The day in `Jun 1 7:30` is no part of the hour.
+    if text.as_bytes().windows(3).any(|three| matches!(three, [b'0'..=b'9', b' ', b'0'..=b'9'])) {
+        return None;
+    }
     let text: String = text.replace("a.m.", "am").replace("p.m.", "pm").replace(' ', "");
     let digits = text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
     // Parts of a second.
@@ -71,8 +75,8 @@ fn clock(text: &str) -> Option<Time> {
     let hour: i8 = hour.parse().ok().filter(|_| hour.len() <= 2)?;
     let hour = match &text[digits.len()..] {
         "" | "h" | "uhr" | "hrs" => hour,
-        "am" if (1..=12).contains(&hour) => hour % 12,
-        "pm" if (1..=12).contains(&hour) => hour % 12 + 12,
+        "am" | "a" if (1..=12).contains(&hour) => hour % 12,
+        "pm" | "p" if (1..=12).contains(&hour) => hour % 12 + 12,
         _ => return None,
     };
     Time::new(hour, minute, second, 0).ok()
