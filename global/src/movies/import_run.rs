@@ -66,6 +66,13 @@ impl<'a> Stored<'a> {
         Self { by_mark, shared }
     }
 
+    fn has_title(&self, title: &str, owner: Option<CompanyId>) -> bool {
+        let namesakes = self.by_mark.get(&(owner, title_key(title)));
+        namesakes.is_some_and(|all| {
+            all.iter().take(MAX_NAMESAKES).any(|movie| movie.title.eq_ignore_ascii_case(title))
+        })
+    }
+
     /// Complete only up to [`MAX_NAMESAKES`] films.
     fn related(&self, facts: &Facts, owner: Option<CompanyId>) -> Vec<&'a Movie> {
         let marks = marks(std::iter::once(facts.title.as_str()), &facts.details);
@@ -92,7 +99,8 @@ impl Run {
         if !self.report.dry_run {
             feed::store::lock(&tx).await?;
         }
-        let wanted: Vec<&Facts> = chunk.iter().flatten().map(|film| &film.facts).collect();
+        let mut wanted: Vec<&Facts> = chunk.iter().flatten().map(|film| &film.facts).collect();
+        wanted.extend(chunk.iter().flatten().filter_map(|film| film.as_written.as_deref()));
         let movies = store::find_related(&tx, self.owner, &wanted).await?;
         let stored = Stored::new(&movies);
         let mut writes = Writes { room: usize::MAX, ..Writes::default() };
@@ -192,6 +200,13 @@ impl Run {
         stored: &Stored<'_>,
         writes: &mut Writes,
     ) -> std::result::Result<RowReport, Refusal> {
+        // A film that is stored with the year in its title must not be created a second time.
+        if let Some(written) = film.as_written.take()
+            && [self.owner, None].into_iter().any(|owner| stored.has_title(&written.title, owner))
+        {
+            film.facts = *written;
+            film.warnings.push("the title stays as it is written, since the catalogue has it so".into());
+        }
         if !self.keeps_details && std::mem::take(&mut film.facts.details) != Details::default() {
             self.report
                 .warn("trailers, external ids and local facts are ignored until the upgrade is finished");

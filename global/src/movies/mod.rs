@@ -1,5 +1,6 @@
 //! Writes to the catalogue. Regions serve the reads, from the copy that the feed replicates.
 
+pub mod copies;
 mod details;
 pub mod handlers;
 pub mod import;
@@ -9,5 +10,6 @@ mod owners;
 mod parse;
 pub mod problems;
 mod ratings;
+mod release;
 pub mod rules;
 pub mod store;

@@ -12,11 +12,9 @@ use common::text::{has_disruptive, shortened};
 use jiff::civil::Date;
 use tables::{Field, Options, Refusal, Report, Row, RowReport, Table};
 
-use super::rules::{Facts, article_first, natural_key, normalize};
+use super::release::Release;
+use super::rules::{Facts, natural_key, normalize};
 use super::{details, ratings};
-
-/// A release further ahead than this probably has a wrong century.
-const MAX_YEARS_AHEAD: i16 = 5;
 
 /// No field is named `date`, `country` or `language`: lists mean the day of a diary and the film's origin by them.
 #[rustfmt::skip]
@@ -52,12 +50,12 @@ const FIELDS: &[Field] = &[
     Field::text("synopsis", &[
         "description", "plot", "overview", "summary", "inhalt", "beschreibung", "handlung", "kurzinhalt",
     ]),
-    Field::text("trailer_url", &["trailer", "trailer_link"]),
+    Field::text("trailer_url", &["trailer", "trailer_link", "film_trailer_url"]),
     Field::text("tmdb", &["tmdb_id", "external_ids_tmdb", "tmdb"]),
     Field::text("imdb", &["imdb_id", "const", "tconst", "external_ids_imdb", "imdb_url", "imdb_link", "imdb"]),
     Field::text("eidr", &["eidr_id", "external_ids_eidr"]),
     Field::text("comscore", &["comscore_id", "external_ids_comscore"]),
-    Field::text("local_title", &["lokaler_titel", "landestitel", "verleihtitel"]),
+    Field::text("local_title", &["lokaler_titel", "landestitel", "verleihtitel"]).verbatim(),
     Field::text("local_synopsis", &[]),
     Field::text("min_age", &["minimum_age", "mindestalter"]),
     Field::text("accompanied_from", &["in_begleitung_ab"]),
@@ -73,6 +71,8 @@ pub struct Film {
     pub facts: Facts,
     /// The release date stands for its whole year.
     pub has_only_year: bool,
+    /// The facts with the year still in the title, as a stored film may have it.
+    pub as_written: Option<Box<Facts>>,
     /// The corrections that were made.
     pub warnings: Vec<String>,
 }
@@ -113,7 +113,7 @@ impl List {
         let rating_column = ratings::settle_column(&mut table);
         let hasher = RandomState::new();
         let key = |row: Row| {
-            Some(hasher.hash_one(natural_key(&normalize(row.text("title"))?, release(&row).ok()?.0)))
+            Release::of(&row, today).ok().map(|film| hasher.hash_one(natural_key(&film.title, film.date)))
         };
         let keys = table.rows().flatten().filter_map(key).collect();
         Ok(Self { table, place, rating_column, today, hasher, keys })
@@ -147,23 +147,10 @@ impl List {
     }
 
     fn film(&self, row: &Row) -> Result<Film, Refusal> {
-        let mut warnings = Vec::new();
-        let mut title = normalize(row.text("title"))
-            .ok_or_else(|| Refusal::new("missing-title", "the title is missing"))?;
-        let moved = article_first(&title);
-        // A title that is too long is rejected below; a warning would repeat it.
-        if moved != title && title.chars().count() <= 300 {
-            warnings.push(format!("the article of the title was moved to the front: `{title}` → `{moved}`"));
-            title = moved;
-        }
-        let (release_date, has_only_year) = release(row)?;
-        if let Some(date) = release_date {
-            if has_only_year && self.table.has("release_date") {
-                warnings.push(format!("only the year is known; a new film gets {date} as its release date"));
-            }
-            if date.year() > self.today.year() + MAX_YEARS_AHEAD {
-                warnings.push(format!("the release date {date} is far in the future; check the century"));
-            }
+        let Release { title, date: release_date, has_only_year, as_written, mut warnings } =
+            Release::of(row, self.today)?;
+        if let Some(date) = release_date.filter(|_| has_only_year && self.table.has("release_date")) {
+            warnings.push(format!("only the year is known; a new film gets {date} as its release date"));
         }
         let runtime_min = row.minutes("runtime_min")?;
         if runtime_min == Some(0) {
@@ -198,7 +185,9 @@ impl List {
             return Err(Refusal::new("invalid-field", message));
         }
         facts.require_valid()?;
-        Ok(Film { line: row.line, facts, has_only_year, warnings })
+        let as_written =
+            as_written.map(|(title, release_date)| Box::new(Facts { title, release_date, ..facts.clone() }));
+        Ok(Film { line: row.line, facts, has_only_year, as_written, warnings })
     }
 
     fn details(
@@ -255,20 +244,6 @@ impl List {
         });
         Ok(details::merged(&Details { localized: localized.collect(), ..Details::default() }, &found))
     }
-}
-
-/// The release date, and whether only its year is known.
-fn release(row: &Row) -> Result<(Option<Date>, bool), Refusal> {
-    let text = row.text("release_date");
-    let is_year = text.len() == 4 && text.bytes().all(|b| b.is_ascii_digit());
-    if !is_year && let Some(date) = row.date("release_date")? {
-        return Ok((Some(date), false));
-    }
-    let Some(year) = row.integer(if is_year { "release_date" } else { "year" })? else {
-        return Ok((None, false));
-    };
-    let date = i16::try_from(year).ok().and_then(|year| Date::new(year, 1, 1).ok());
-    Ok((Some(date.ok_or_else(|| Refusal::new("bad-date", format!("{year} is not a year")))?), true))
 }
 
 /// A text of which programs may make a list.

@@ -352,3 +352,82 @@ fn local_columns_become_the_facts_of_their_countries() {
     ]);
     assert_eq!(serde_json::json!(film.details.localized), expected);
 }
+
+fn films(file: &str) -> Vec<Facts> {
+    read(file, "").0.into_iter().map(Result::unwrap).collect()
+}
+
+#[test]
+fn a_year_leaves_the_title_unless_it_tells_films_apart() {
+    let key = |file: &str| {
+        let film = first(file);
+        format!("{} {}", film.title, film.release_date.map_or("-".into(), |date| date.to_string()))
+    };
+    assert_eq!(key(include_str!("samples/films-year-in-title.csv")), "The Glass Orchard 1998-01-01");
+    for (row, expected) in [
+        ("Tin Sky [1998],", "Tin Sky 1998-01-01"),
+        ("Tin Sky (1998),1998", "Tin Sky 1998-01-01"),
+        ("\"Sky, The (1998)\",12th June 1998", "The Sky 1998-06-12"),
+        ("Tin Sky (1998),1998-06-12", "Tin Sky (1998) 1998-06-12"),
+        ("Tin Sky (1998),2026", "Tin Sky (1998) 2026-01-01"),
+        ("Tin Sky (2099),", "Tin Sky (2099) -"),
+        ("Tin Sky 1998,", "Tin Sky 1998 -"),
+        ("(1998),", "(1998) -"),
+    ] {
+        assert_eq!(key(&format!("title,released\n{row}\n")), expected);
+    }
+}
+
+#[test]
+fn a_verdict_is_no_age_rating() {
+    let ratings: Vec<_> =
+        films(include_str!("samples/films-cert-is-no-age.csv")).into_iter().map(|film| film.rating).collect();
+    assert_eq!(ratings, [None, None]);
+    let rating = |value: &str, answers: &str| {
+        let film = read(&format!("title,cert\nTin Sky,{value}\n"), answers).0.remove(0);
+        film.map(|film| film.rating).map_err(|why| why.code)
+    };
+    for verdict in ["Fresh", "very good", "4 stars", "***", "besonders wertvoll", "TRUE"] {
+        assert_eq!(rating(verdict, ""), Ok(None), "{verdict}");
+    }
+    for age in ["U", "TV-MA", "Not Rated", "Tous publics", "ab 12 Jahren", "Btl", "o. A.", "전체관람가"]
+    {
+        assert_eq!(rating(age, ""), Ok(Some(age.into())));
+    }
+    assert_eq!(rating("Platinum", ""), Err("open-question"));
+    assert_eq!(rating("Platinum", "rating-column:score"), Ok(None));
+    assert_eq!(rating("Sallittu", "rating-column:age"), Ok(Some("Sallittu".into())));
+}
+
+#[test]
+fn a_footnote_is_no_film() {
+    let (rows, _) = read(include_str!("samples/films-footnote.csv"), "");
+    assert_eq!(rows.into_iter().flatten().map(|film| film.title).collect::<Vec<_>>(), ["Amber Gate"]);
+}
+
+#[test]
+fn unknown_values_are_left_out() {
+    let day = Some(jiff::civil::date(2027, 3, 5));
+    let seen = films(include_str!("samples/films-unknown-values.csv"));
+    let seen: Vec<_> = seen.iter().map(|film| (film.release_date, film.runtime_min)).collect();
+    assert_eq!(seen, [(None, Some(101)), (day, None), (None, Some(95)), (day, None)]);
+    for vague in ["2027-03", "03/2027", "Q3 2027", "Herbst 2027", "late March 2027"] {
+        let row = one(&format!("Unknown,{vague},,,,,,,,"));
+        assert_eq!((row.facts.unwrap().release_date, row.warnings.len()), (None, 1), "{vague}");
+    }
+}
+
+#[test]
+fn a_file_that_was_saved_again_with_another_delimiter_is_restored() {
+    let sample = include_str!("samples/films-saved-again-with-semicolons.csv");
+    for file in [
+        sample,
+        &sample.replace(';', ""),
+        &sample.replace(";\n", ";;\r\n"),
+        "title,genre;\nQuiet Mill,Drama;\n\"Salt, Smoke and Rain\",Comedy;\n",
+        "title;genre,\nQuiet Mill;Drama,\nSalt, Smoke and Rain;Comedy\n",
+    ] {
+        let seen: Vec<_> = films(file).into_iter().map(|film| [film.title, film.genre.unwrap()]).collect();
+        assert_eq!(seen, [["Quiet Mill", "Drama"], ["Salt, Smoke and Rain", "Comedy"]], "{file}");
+    }
+}

@@ -1,25 +1,51 @@
 //! Age ratings in imported lists: what is a score instead, and the ratings of two boards. Pure.
 
 use common::catalogue::AgeRating;
-use common::text::fold;
+use common::text::{fold, shortened};
 use tables::{Question, Refusal, Table};
+
+/// Words of reviews, and of columns with yes or no.
+const VERDICTS: &str = "fresh rotten spilled upright good bad great poor excellent average mixed positive negative \
+    hit flop star stars sterne gut schlecht wertvoll sehenswert yes true false ja nein";
+/// Words of the age ratings that have no number and are no abbreviation.
+const AGE_WORDS: &str = "rated unrated rating approved passed open exempt banned pending none all ages general \
+    universal everyone family kids children teen parental guidance mature adult adults restricted unrestricted \
+    unclassified ohne keine frei jugendfrei freigegeben ungepruft alle tous tout todos apta tutti livre";
+
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|c: char| !c.is_alphanumeric())
+}
+
+fn has_word(text: &str, list: &str) -> bool {
+    words(text).any(|word| list.split(' ').any(|listed| listed.eq_ignore_ascii_case(word)))
+}
+
+/// `12A`, `TV-MA`, `Not Rated`. Words of other scripts cannot be judged, so they pass.
+fn may_be_age(text: &str) -> bool {
+    let text = fold(&shortened(text, 60));
+    text.contains(|c: char| c.is_ascii_digit() || !c.is_ascii())
+        || words(&text).all(|word| word.len() <= 3)
+        || has_word(&text, AGE_WORDS)
+}
 
 fn number(text: &str) -> Option<f64> {
     text.replace(',', ".").parse().ok().filter(|number: &f64| number.is_finite())
 }
 
-/// `7.4`, `8/10`, `85 %`, `★★★`, or a number that is no age.
+/// `7.4`, `8/10`, `85 %`, `★★★`, `rotten`, or a number that is no age.
 pub fn is_score(text: &str) -> bool {
     let is_fraction = text
         .split_once('/')
         .is_some_and(|(part, of)| number(part.trim()).is_some() && ["5", "10", "100"].contains(&of.trim()));
     is_fraction
         || text.contains(['%', '★', '⭐'])
+        || text.bytes().all(|b| b == b'*')
+        || has_word(text, VERDICTS)
         || number(text).is_some_and(|n| n.fract() != 0.0 || n > 21.0)
 }
 
-/// Takes the field `rating` from a column of scores. Asks if whole numbers could be either; the refusal applies to the
-/// rows with a rating.
+/// Takes the field `rating` from a column of scores. Asks if whole numbers or unknown words could be either; the
+/// refusal applies to the rows with a rating.
 pub fn settle_column(table: &mut Table) -> Result<(), Refusal> {
     let Some(name) = table.column_name("rating").map(str::to_owned) else { return Ok(()) };
     let (mut has_scores, mut has_ages, mut doubtful) = (false, false, None);
@@ -30,13 +56,18 @@ pub fn settle_column(table: &mut Table) -> Result<(), Refusal> {
             Some(0.0 | 6.0) => {}
             Some(..=10.0) => doubtful = doubtful.or_else(|| Some((row.line, text.to_owned()))),
             Some(_) if has_scores => {}
+            None if !has_ages && !may_be_age(text) => {
+                doubtful = doubtful.or_else(|| Some((row.line, shortened(text, 40))))
+            }
             _ => has_ages = true,
         }
     }
     let is_of_scores = match doubtful {
         _ if has_ages => false,
         _ if has_scores => true,
-        Some((line, value)) if matches!(fold(&name).as_str(), "rating" | "rated") => {
+        Some((line, value))
+            if number(&value).is_none() || matches!(fold(&name).as_str(), "rating" | "rated") =>
+        {
             let text = format!("is `{value}` in the column `{name}` an age or a score?");
             let question = Question::new("rating-column", "rating", line, value, text);
             table.report_mut().ask(question.choice("age", "an age").choice("score", "a score"))? == "score"

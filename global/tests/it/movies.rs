@@ -274,3 +274,15 @@ async fn very_many_shared_films_of_one_title_are_told_apart_by_their_dates() {
     assert_eq!(counts(&import(&s, &root, "text/csv", list(2020)).await.expect(200)), [120, 120, 0, 0, 0]);
     assert_eq!(counts(&import(&s, &root, "text/csv", list(2021)).await.expect(200)), [121, 1, 0, 120, 0]);
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_film_with_a_year_in_its_stored_title_is_not_imported_twice() {
+    let (_postgres, s) = start().await;
+    let root = s.token("root").await;
+    s.post("/v1/movies", &root, json!({"title": "Tin Sky (1998)"})).await.expect(201);
+    let file = "title\nTin Sky (1998)\nSalt Roads (2001)\n";
+    for expected in [[2, 1, 0, 1, 0], [2, 0, 0, 2, 0]] {
+        let report = import(&s, &root, "text/csv", file).await.expect(200);
+        assert_eq!((counts(&report), &report.body["rows"][1]["title"]), (expected, &json!("Salt Roads")));
+    }
+}
