@@ -52,6 +52,26 @@ pub async fn by_title(
     client.query(&statement, &[&company.0, &key, &containing(&key)]).await?.iter().map(movie).collect()
 }
 
+/// The films that the company may mean by a title that none has: similar ones, and without any the latest additions.
+pub async fn suggestions(
+    client: &impl GenericClient,
+    company: CompanyId,
+    title: &str,
+) -> Result<Vec<Movie>, Error> {
+    let visible =
+        format!("SELECT {COLUMNS} FROM movies WHERE NOT deleted AND (company_id IS NULL OR company_id = $1)");
+    let similar = format!(
+        "{visible} AND (title_key % $2 OR title_key %> $2 OR local_keys %> $2)
+         ORDER BY greatest(similarity(title_key, $2), word_similarity($2, local_keys)) DESC, id LIMIT 8"
+    );
+    let mut rows = client.query(&client.prepare_cached(&similar).await?, &[&company.0, &fold(title)]).await?;
+    if rows.is_empty() {
+        let latest = client.prepare_cached(&format!("{visible} ORDER BY id DESC LIMIT 8")).await?;
+        rows = client.query(&latest, &[&company.0]).await?;
+    }
+    rows.iter().map(movie).collect()
+}
+
 /// Whether this region knows a film.
 #[derive(Debug, PartialEq, Eq)]
 pub enum StoredFilm {
