@@ -4,6 +4,7 @@ use show::waiting::{Application, WaitingCommand, WaitingEvent, Wish};
 use show::{Command, Created, Event};
 use types::UserId;
 
+use crate::client::Client;
 use crate::counts::Counts;
 use crate::setup::epoch;
 use crate::world::World;
@@ -13,6 +14,7 @@ const EXPECTED: &[&str] = &[
     "waiting: Reduced",
     "waiting: Left",
     "waiting: Paused",
+    "event: AccountsLinked",
     "offer: after Canceled",
     "offer: after Lapsed",
     "offer: after Unblocked",
@@ -38,9 +40,15 @@ pub fn make_scarce(facts: &mut Created) {
 
 impl World {
     pub fn choose_waiting(&mut self, customer: UserId) -> Command {
-        Command::Waiting(match self.chance.below(20) {
+        Command::Waiting(match self.chance.below(26) {
             0 => WaitingCommand::Pause(self.chance.chance(200)),
             1 => WaitingCommand::Leave(customer),
+            // Always the same seat, because one chosen at random is rarely blocked.
+            2..=4 => return Command::Block { seats: vec!["B4".into()], reason: "press".into() },
+            5..=6 => return Command::Unblock { seats: vec!["B4".into()] },
+            7 if self.chance.chance(200) => {
+                return Command::LinkAccounts { account: customer, others: vec![Client::new(0).user] };
+            }
             _ => {
                 let seats = u8::try_from(self.chance.between(1, 3)).unwrap_or(1);
                 let (wish, chance) = (Wish { seats, wheelchair: self.chance.chance(100) }, self.chance32());

@@ -99,6 +99,20 @@ longTest('a guest with an old session gets the same seats under another address'
   assert.deepEqual(await page.locator('.seats tbody th').allInnerTexts(), seats);
 });
 
+longTest('a guest who corrects the address after paying gets another code, on the page and by mail', async () => {
+  const [page, address] = [await visit(`/shows/${await newShow()}`), newAddress('right')];
+  await atCheckout(page);
+  await button(page, /^Pay/).click();
+  const code = () => page.locator('main img[src^="data:image/svg"]').first().getAttribute('src');
+  const old = await code();
+  await button(page, 'Correct the address').click();
+  await page.getByRole('dialog').getByLabel('Email address').fill(address);
+  await Promise.all([page.waitForEvent('load'), button(page, 'Send the tickets there').click()]);
+  await page.getByText(address).waitFor();
+  await until(async () => (await code()) !== old);
+  if (canReadMails) await until(async () => !!mailTo(address, 'Your tickets'));
+});
+
 longTest('a cinema without online payment offers the counter instead of a card', async () => {
   const page = await visit(`/shows/${await newShow()}`);
   await page.route('**/payment-options', route => route.fulfill({ json: { provider: 'stripe', counter_only: true } }));

@@ -34,7 +34,9 @@ export function Tickets({ isOffline, onChange, ...saved }: Props) {
   }, []);
   const isOver = Date.parse(reservation.show.starts_at) < now();
   const valid = validTickets(reservation);
-  const others = reservation.tickets.filter(ticket => ticket.status !== 'valid');
+  // A ticket that a new one for the same seat has replaced would look like a lost seat.
+  const latest = new Map(reservation.tickets.map(ticket => [ticket.seat, ticket]));
+  const others = [...latest.values()].filter(ticket => ticket.status !== 'valid');
   return (
     <>
       {isOffline && <p class="notice">{text.offline}</p>}
