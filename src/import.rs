@@ -4,6 +4,7 @@
 use std::fmt;
 
 use anyhow::Context;
+use common::Money;
 use serde::Deserialize;
 
 use crate::api::Api;
@@ -26,6 +27,8 @@ pub struct Report {
     pub rejected: usize,
     pub encoding: String,
     pub sheet: Option<String>,
+    pub layout: Option<String>,
+    pub balances: Option<Balances>,
     pub columns: Vec<Column>,
     /// The required fields that no column has. Only a dry run reports them so.
     pub missing: Vec<String>,
@@ -40,6 +43,24 @@ pub struct Column {
     pub name: String,
     /// `None` if the column is ignored.
     pub field: Option<String>,
+    #[serde(default)]
+    pub is_status: bool,
+}
+
+/// Of the gift cards that get a balance.
+#[derive(Debug, Deserialize)]
+pub struct Balances {
+    pub cards: usize,
+    pub sum: Money,
+    pub largest: Money,
+}
+
+impl fmt::Display for Balances {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let [sum, largest] =
+            [self.sum, self.largest].map(|money| format!("{} {}", money.decimal(), money.currency));
+        write!(f, "cards: {}; sum of their balances: {sum}; largest: {largest}", self.cards)
+    }
 }
 
 #[derive(Debug, Deserialize)]
@@ -136,10 +157,11 @@ impl Report {
             Some(sheet) => format!("read the sheet {sheet}"),
             None => format!("read as {}", self.encoding),
         });
-        let columns = self.columns.iter();
-        lines.extend(
-            columns.map(|it| format!("  {} -> {}", it.name, it.field.as_deref().unwrap_or("(ignored)"))),
-        );
+        lines.extend(self.layout.as_ref().map(|system| format!("an export of {system}")));
+        for Column { name, field, is_status } in &self.columns {
+            let without_field = if *is_status { "(checked as a status)" } else { "(ignored)" };
+            lines.push(format!("  {name} -> {}", field.as_deref().unwrap_or(without_field)));
+        }
         let counts = [
             ("created", self.created),
             ("updated", self.updated),
@@ -149,6 +171,7 @@ impl Report {
             ("rows", self.total),
         ];
         lines.extend(counts.map(|(outcome, rows)| format!("{outcome:<12} {rows:>7}")));
+        lines.extend(self.balances.as_ref().map(ToString::to_string));
         lines.extend(self.dry_run.then(|| "a dry run: nothing was changed".to_owned()));
         lines
     }
@@ -188,15 +211,20 @@ mod tests {
     fn a_report_tells_how_to_answer_a_question_and_fails_with_a_rejected_row() {
         let report = json!({
             "total": 2, "created": 1, "rejected": 1, "warnings": ["short codes"],
+            "balances": {"cards": 2, "sum": {"amount": 3750, "currency": "EUR"},
+                         "largest": {"amount": 2500, "currency": "EUR"}},
             "rows": [{"line": 3, "outcome": "rejected", "title": "A\u{1b}[2J", "reason": "open"}],
             "questions": [{"id": "decimal-mark.balance", "line": 3, "text": "Which?",
                            "choices": [{"id": "point", "label": "1.234"}]}],
         });
         let report: Report = serde_json::from_value(report).unwrap();
         let printed = report.to_string();
-        for line in
-            ["line 3: rejected: open (A [2J)", "--answer decimal-mark.balance:point", "warning: short codes"]
-        {
+        for line in [
+            "line 3: rejected: open (A [2J)",
+            "--answer decimal-mark.balance:point",
+            "warning: short codes",
+            "37.50 EUR; largest: 25.00 EUR",
+        ] {
             assert!(printed.contains(line), "{printed}");
         }
         assert!(report.require_complete().is_err());

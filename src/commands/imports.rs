@@ -23,7 +23,14 @@ pub async fn run(import: Import) -> anyhow::Result<()> {
     };
     let (file, api) = (read(&table)?, connect(&table).await?);
     let cinema = find_cinema(&api, &cinema).await?;
-    send(&api, &format!("/v1/cinemas/{cinema}/imports/{kind}"), file, &table, &[]).await
+    let path = format!("/v1/cinemas/{cinema}/imports/{kind}");
+    if kind == "gift-cards" && !table.dry_run {
+        let preview = upload(&api, &path, file.clone(), &table, &[("dry_run", Some("true".into()))]).await?;
+        if let Some(balances) = preview.balances {
+            println!("importing {balances}");
+        }
+    }
+    send(&api, &path, file, &table, &[]).await
 }
 
 fn read(table: &ImportFile) -> anyhow::Result<Vec<u8>> {
@@ -71,8 +78,20 @@ async fn send(
     table: &ImportFile,
     more: &[(&str, Option<String>)],
 ) -> anyhow::Result<()> {
+    let more = [more, &[("dry_run", Some(table.dry_run.to_string()))]].concat();
+    let report = upload(api, path, file, table, &more).await?;
+    print!("{report}");
+    report.require_complete()
+}
+
+async fn upload(
+    api: &Api,
+    path: &str,
+    file: Vec<u8>,
+    table: &ImportFile,
+    more: &[(&str, Option<String>)],
+) -> anyhow::Result<import::Report> {
     let options = [
-        ("dry_run", Some(table.dry_run.to_string())),
         ("columns", table.columns.clone()),
         ("answers", (!table.answers.is_empty()).then(|| table.answers.join(","))),
         ("sheet", table.sheet.clone()),
@@ -81,7 +100,5 @@ async fn send(
     ];
     let pair = |(name, value): &(&str, Option<String>)| Some(format!("{name}={}", encode(value.as_deref()?)));
     let query: Vec<String> = options.iter().chain(more).filter_map(pair).collect();
-    let report = import::send(api, &format!("{path}?{}", query.join("&")), file, import::ANY_FORMAT).await?;
-    print!("{report}");
-    report.require_complete()
+    import::send(api, &format!("{path}?{}", query.join("&")), file, import::ANY_FORMAT).await
 }

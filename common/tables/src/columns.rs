@@ -1,97 +1,40 @@
 //! Finds the header of a table, and the field of each column by its name.
 
 use types::Problem;
-use types::text::{fold, shortened};
+use types::text::shortened;
 
-use crate::{MAX_COLUMNS, Record};
+use crate::names::Name;
+use crate::{Field, MAX_COLUMNS, Record};
 
 /// The header must be among the first records.
 pub const HEADER_SEARCH: usize = 50;
 
-/// What must be decided for a column as a whole.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
-    Text,
-    /// The order of day and month. A time may follow the date.
-    Date,
-    /// The decimal mark.
-    Amount,
+/// The field of each column.
+pub type Assigned = Vec<Option<&'static Field>>;
+
+pub fn names(header: &Record) -> Vec<Name> {
+    header.cells.iter().take(MAX_COLUMNS).map(|cell| Name::new(cell.trimmed())).collect()
 }
 
-/// What an import reads from a column.
-#[derive(Clone, Copy, Debug)]
-pub struct Field {
-    pub name: &'static str,
-    pub kind: Kind,
-    pub required: bool,
-    /// The column's usual names, the best first, as folded words joined by `_`. The field's own name counts too: first,
-    /// unless it has another place here.
-    pub names: &'static [&'static str],
-}
-
-impl Field {
-    pub const fn text(name: &'static str, names: &'static [&'static str]) -> Self {
-        Self { name, kind: Kind::Text, required: false, names }
-    }
-
-    pub const fn date(name: &'static str, names: &'static [&'static str]) -> Self {
-        Self { kind: Kind::Date, ..Self::text(name, names) }
-    }
-
-    pub const fn amount(name: &'static str, names: &'static [&'static str]) -> Self {
-        Self { kind: Kind::Amount, ..Self::text(name, names) }
-    }
-
-    #[must_use]
-    pub const fn required(self) -> Self {
-        Self { required: true, ..self }
-    }
-
-    /// How well a column's key names the field; the lowest is best.
-    fn rank(&self, key: &str) -> Option<usize> {
-        let is = |name: &str| name.chars().filter(|c| *c != '_').eq(key.chars());
-        let listed = self.names.iter().position(|name| is(name)).map(|place| place + 1);
-        listed.or_else(|| is(self.name).then_some(0))
-    }
-}
-
-/// `Release Date`, `release_date` and `releaseDate` have the same key.
-pub fn key(name: &str) -> String {
-    fold(&shortened(name, 100)).chars().filter(|c| c.is_alphanumeric()).collect()
-}
-
-/// A name with a unit that would change the meaning of its numbers stays as it is.
-fn without_unit(name: &str) -> &str {
-    const OTHER_SCALES: &str = "h hr hrs hours std stunden s sec secs seconds sekunden ct cent cents p pence";
-    match name.split_once(['(', '[', '（']) {
-        Some((bare, unit))
-            if !OTHER_SCALES.split(' ').any(|scale| scale == key(unit).trim_start_matches("in")) =>
-        {
-            bare
-        }
-        _ => name,
-    }
-}
-
-/// The field of each column, by the names in `header`. Of several columns for a field, the best name wins.
-pub fn assign(header: &Record, fields: &'static [Field]) -> Vec<Option<&'static Field>> {
-    let names: Vec<&str> = header.cells.iter().take(MAX_COLUMNS).map(|cell| cell.trimmed()).collect();
-    let mut assigned: Vec<Option<&'static Field>> = vec![None; names.len()];
-    // A name that no field has is tried without its unit, as in `Balance (EUR)`.
-    let known_key = |name: &&str| {
-        let whole = key(name);
-        let is_known = fields.iter().any(|field| field.rank(&whole).is_some());
-        if is_known { (whole, false) } else { (key(without_unit(name)), true) }
-    };
-    let keys: Vec<(String, bool)> = names.iter().map(known_key).collect();
+/// Gives each field without a column the free one with the best name. `fits` tells whether a column's values suit a field,
+/// which counts before its name; `None` excludes the column.
+pub fn assign(
+    names: &[Name],
+    fields: &'static [Field],
+    assigned: &mut [Option<&'static Field>],
+    fits: impl Fn(usize, &Field) -> Option<bool>,
+) {
     for field in fields {
-        let free = keys.iter().enumerate().filter(|(at, _)| assigned[*at].is_none());
-        let best = free.filter_map(|(at, (key, is_cut))| Some((field.rank(key)?, *is_cut, at))).min();
+        if assigned.iter().flatten().any(|taken| taken.name == field.name) {
+            continue;
+        }
+        let free = names.iter().enumerate().filter(|(at, _)| assigned[*at].is_none());
+        let named = free.filter_map(|(at, name)| Some((name.rank(field, fields)?, at)));
+        let best = named.filter_map(|(rank, at)| Some((!fits(at, field)?, rank, at))).min();
         if let Some((.., at)) = best {
             assigned[at] = Some(field);
         }
     }
-    assigned
 }
 
 /// How much a record looks like the header: its required fields, then all known ones.
@@ -104,7 +47,9 @@ pub fn find_header(
 ) -> Option<(Score, Record)> {
     let mut best: Option<((Score, usize), Record)> = None;
     for record in records.take(HEADER_SEARCH) {
-        let assigned = assign(&record, fields);
+        let names = names(&record);
+        let mut assigned = vec![None; names.len()];
+        assign(&names, fields, &mut assigned, |_, _| Some(true));
         let required = assigned.iter().flatten().filter(|field| field.required).count();
         let known = assigned.iter().flatten().count();
         let filled = record.cells.iter().filter(|cell| !cell.trimmed().is_empty()).count();
@@ -119,12 +64,8 @@ pub fn find_header(
 }
 
 /// The fields that the option `columns` names.
-pub fn chosen(
-    list: &str,
-    width: usize,
-    fields: &'static [Field],
-) -> Result<Vec<Option<&'static Field>>, Problem> {
-    let mut assigned: Vec<Option<&'static Field>> = vec![None; width];
+pub fn chosen(list: &str, width: usize, fields: &'static [Field]) -> Result<Assigned, Problem> {
+    let mut assigned: Assigned = vec![None; width];
     for (at, name) in list.split(',').map(str::trim).enumerate().filter(|(_, name)| !name.is_empty()) {
         let Some(field) = fields.iter().find(|field| field.name == name) else {
             let known: Vec<&str> = fields.iter().map(|field| field.name).collect();

@@ -4,15 +4,25 @@
 //! Invariant: nothing is guessed silently. A value with one meaning is read in whatever form it is written; what the
 //! other rows of its column do not settle becomes a [`Question`]. No I/O; reading a large file blocks for seconds.
 
+mod assignment;
+mod calendar;
 mod cell;
 mod columns;
 mod dates;
 mod decode;
 mod delimited;
+mod expiry;
+mod field;
 mod json;
+#[cfg(test)]
+mod meaning_tests;
+mod names;
 mod numbers;
+mod remarks;
 mod report;
+mod resaved;
 mod row;
+mod statuses;
 mod table;
 #[cfg(test)]
 mod tests;
@@ -22,11 +32,16 @@ mod workbook;
 use serde::Deserialize;
 use types::{Problem, ProblemCode};
 
+pub use self::calendar::{Clock, Yearless, is_day, weekday};
 pub use self::cell::text_cell;
-pub use self::columns::{Field, Kind};
-pub use self::report::{Change, Choice, Column, Format, Outcome, Question, Refusal, Report, RowReport};
+pub use self::expiry::{Expiry, may_have_expired};
+pub use self::field::{Field, Kind, Layout, Tier};
+pub use self::report::{
+    Balances, Change, Choice, Column, Format, Outcome, Question, Refusal, Report, RowReport,
+};
 pub use self::row::Row;
-pub use self::table::{Table, read};
+pub use self::statuses::{Statuses, Vocabulary};
+pub use self::table::{Table, read, read_with};
 pub use self::workbook::UNPACK_WORKBOOK;
 
 /// The size of an uploaded file, unless its route states another.

@@ -17,7 +17,7 @@ pub fn whole(text: &str) -> Option<i64> {
 /// The digits and marks of an amount, and what stands around them.
 pub struct Written {
     pub digits: String,
-    is_negative: bool,
+    pub is_negative: bool,
     unit: String,
 }
 
@@ -67,6 +67,14 @@ impl Written {
             return vec!['.'];
         }
         ['.', ','].into_iter().filter(|mark| self.parts(*mark).is_some()).collect()
+    }
+
+    /// For a column of cents. `25.00` or `25 €` contradicts its name.
+    pub fn as_minor(&self, mark: char) -> Option<i64> {
+        let (whole, decimals) = self.parts(mark)?;
+        let minor: i64 =
+            whole.parse().ok().filter(|_| matches!(decimals, "" | "0") && self.unit.is_empty())?;
+        Some(if self.is_negative { -minor } else { minor })
     }
 
     /// In minor units, or what is wrong with it.

@@ -6,8 +6,8 @@ use std::collections::HashMap;
 use std::fmt::Display;
 
 use serde::Serialize;
-use types::text::shortened;
-use types::{MovieId, Problem};
+use types::text::{fold, shortened};
+use types::{Money, MovieId, Problem};
 use utoipa::ToSchema;
 
 const MAX_LISTED: usize = 5_000;
@@ -109,7 +109,7 @@ pub struct Question {
     /// The first line that depends on it.
     pub line: u64,
     pub choices: Vec<Choice>,
-    /// The id of the choice that the request has made.
+    /// The id of the choice that the request has made, or that applies unless it makes another.
     pub answer: Option<String>,
 }
 
@@ -143,6 +143,24 @@ impl Question {
         }
     }
 
+    /// One question for all rows with this value.
+    pub fn about(kind: &'static str, value: &str, line: u64, text: impl Into<String>) -> Self {
+        let folded = fold(&shortened(value, MAX_QUOTED_CHARS));
+        let mut key: String =
+            folded.chars().take(60).map(|c| if c.is_alphanumeric() { c } else { '-' }).collect();
+        // `+` and `!` must not share an answer.
+        if key != folded.replace([' ', '_'], "-") {
+            let sum = folded.bytes().fold(0_u32, |sum, byte| sum.wrapping_mul(31).wrapping_add(byte.into()));
+            key = format!("{key}-{sum:x}");
+        }
+        Self::new(kind, key, line, value, text)
+    }
+
+    #[must_use]
+    pub fn valid_or_void(self) -> Self {
+        self.choice("valid", "yes").choice("void", "no")
+    }
+
     #[must_use]
     pub fn choice(mut self, id: impl Into<String>, label: impl Into<String>) -> Self {
         self.choices.push(Choice { id: id.into(), label: label.into() });
@@ -172,10 +190,24 @@ pub struct ImportField {
 #[schema(as = ImportColumn)]
 pub struct Column {
     pub name: String,
-    /// `null`: the column is ignored.
+    /// `null`: the column is ignored, unless `is_status`.
     pub field: Option<&'static str>,
     /// Its first three values.
     pub examples: Vec<String>,
+    /// It tells which rows are no longer valid. Several columns can.
+    pub is_status: bool,
+    /// The layout or the user has decided what it is.
+    #[serde(skip)]
+    pub(crate) is_settled: bool,
+}
+
+/// The gift cards that get a balance, for a comparison with the other system's books.
+#[derive(Clone, Debug, Serialize, ToSchema)]
+#[schema(as = ImportBalances)]
+pub struct Balances {
+    pub cards: usize,
+    pub sum: Money,
+    pub largest: Money,
 }
 
 /// What an import has done, or in a dry run would do.
@@ -194,6 +226,11 @@ pub struct Report {
     pub sheet: Option<String>,
     pub sheets: Vec<String>,
     pub header_line: Option<u64>,
+    /// The system whose export was recognised.
+    #[schema(example = "pretix")]
+    pub layout: Option<&'static str>,
+    /// Of the gift cards that are created or updated.
+    pub balances: Option<Balances>,
     pub fields: Vec<ImportField>,
     pub columns: Vec<Column>,
     /// Required fields without a column. Only a dry run succeeds with any; it reads no rows.
@@ -243,9 +280,13 @@ impl Report {
         let offered = |id: &&String| question.choices.iter().any(|choice| choice.id == **id);
         let own = self.answers.get(&question.id).filter(offered);
         let answer = own.or_else(|| self.answers.get(question.kind).filter(offered)).cloned();
-        let result = answer.clone().ok_or_else(|| Refusal::open_question(&question));
-        question.answer = answer;
-        if self.questions.iter().any(|listed| listed.id == question.id) {
+        question.answer = answer.or(question.answer.take());
+        let result = question.answer.clone().ok_or_else(|| Refusal::open_question(&question));
+        if let Some(listed) = self.questions.iter_mut().find(|listed| listed.id == question.id) {
+            // What was assumed or answered for an earlier row does not settle this one.
+            if listed.answer.is_some() && result.is_err() {
+                *listed = question;
+            }
             return result;
         }
         if self.questions.len() >= MAX_QUESTIONS && result.is_err() {
@@ -258,6 +299,36 @@ impl Report {
             self.questions.push(question);
         }
         result
+    }
+
+    /// Like [`Self::ask`], but `choice` applies unless the request makes another.
+    pub fn assume(&mut self, question: Question, choice: &str) -> String {
+        self.ask(Question { answer: Some(choice.into()), ..question }).unwrap_or_default()
+    }
+
+    /// An empty report with the same answers, for rows that are not worth a question.
+    #[must_use]
+    pub fn aside(&self) -> Self {
+        Self { answers: self.answers.clone(), ..Self::default() }
+    }
+
+    /// Replaces an earlier warning of this kind.
+    pub(crate) fn warn_of_ignored_columns(&mut self) {
+        const BEGINNING: &str = "these columns are ignored: ";
+        let ignored: Vec<String> = (1..)
+            .zip(&self.columns)
+            .filter(|(_, column)| column.field.is_none() && !column.is_status)
+            .filter(|(_, column)| !column.name.is_empty() || !column.examples.is_empty())
+            .map(
+                |(number, column)| {
+                    if column.name.is_empty() { format!("#{number}") } else { column.name.clone() }
+                },
+            )
+            .collect();
+        self.warnings.retain(|warning| !warning.starts_with(BEGINNING));
+        if !ignored.is_empty() {
+            self.warn(format!("{BEGINNING}{}", ignored.join(", ")));
+        }
     }
 
     pub fn warn(&mut self, warning: impl Into<String>) {

@@ -8,8 +8,9 @@ use types::Currency;
 use types::text::{fold, shortened, trim};
 
 use crate::dates::{self, Order};
+use crate::names::Name;
 use crate::numbers::{Written, is_unit_of, whole};
-use crate::{Cell, Field, Refusal, times};
+use crate::{Cell, Field, Refusal, Tier, times};
 
 /// No date, time or number is longer.
 const MAX_VALUE_CHARS: usize = 80;
@@ -19,6 +20,8 @@ const MAX_VALUE_CHARS: usize = 80;
 pub(crate) struct Place {
     pub field: &'static Field,
     pub index: usize,
+    pub name: Name,
+    pub tier: Option<Tier>,
     pub order: Option<Order>,
     pub decimal_mark: Option<char>,
     /// The sign or code in the column's name.
@@ -38,6 +41,29 @@ fn is_unknown(text: &str) -> bool {
     matches!(text, "" | "-" | "–" | "—" | "?" | "n/a" | "N/A" | "#N/A" | "#NV" | "NULL" | "null" | "\\N")
 }
 
+/// Words for an unknown value. They can also be a title or a code.
+fn is_placeholder(text: &str) -> bool {
+    const WORDS: [&str; 16] = [
+        "unknown",
+        "na",
+        "n/a",
+        "n.a.",
+        "nan",
+        "tba",
+        "tbc",
+        "tbd",
+        "t.b.a.",
+        "t.b.c.",
+        "to be confirmed",
+        "to be announced",
+        "not available",
+        "unbekannt",
+        "k.a.",
+        "k. a.",
+    ];
+    WORDS.iter().any(|word| word.eq_ignore_ascii_case(text))
+}
+
 /// The form in which dates, times and numbers are read.
 pub(crate) fn plain(cell: &Cell) -> Option<String> {
     let text = Some(cell.trimmed()).filter(|text| !is_unknown(text))?;
@@ -55,19 +81,52 @@ fn is_formatted_number(text: &str) -> bool {
 }
 
 impl Row {
-    fn cell(&self, field: &str) -> Option<(&Place, &Cell)> {
-        let place = self.places.iter().find(|place| place.field.name == field)?;
+    pub(crate) fn cell(&self, field: &str) -> Option<(&Place, &Cell)> {
+        let place = self.place(field)?;
         Some((place, self.cells.get(place.index)?))
     }
 
+    pub(crate) fn known_cell(&self, field: &str) -> Option<(&Place, &Cell)> {
+        self.cell(field).filter(|(place, cell)| {
+            !is_unknown(cell.trimmed()) && (place.field.is_verbatim || !is_placeholder(cell.trimmed()))
+        })
+    }
+
+    fn place(&self, field: &str) -> Option<&Place> {
+        self.places.iter().find(|place| place.field.name == field)
+    }
+
+    /// The name that the file gives to the field's column; empty without one.
+    pub fn column_name(&self, field: &str) -> &str {
+        self.place(field).map_or("", |place| &place.name.written)
+    }
+
+    /// Whether the name of the field's column has one of these folded words.
+    pub fn column_has(&self, field: &str, words: &[&str]) -> bool {
+        self.place(field).is_some_and(|place| words.iter().any(|word| place.name.has_word(word)))
+    }
+
+    /// `None` unless the field's column has one of its usual names.
+    pub fn tier(&self, field: &str) -> Option<Tier> {
+        self.place(field)?.tier
+    }
+
+    /// Whether the rows agree in all columns without a field.
+    pub fn has_same_rest(&self, other: &Self) -> bool {
+        let mut pairs = self.cells.iter().zip(&other.cells).enumerate();
+        pairs.all(|(at, (a, b))| {
+            a.trimmed() == b.trimmed() || self.places.iter().any(|place| place.index == at)
+        })
+    }
+
     /// Applies `read` to a known value. Its error says what is wrong, and ends with `advice`.
-    fn read<T>(
+    pub(crate) fn read<T>(
         &self,
         field: &str,
         (code, advice): (&'static str, &str),
         read: impl FnOnce(&str, &Place, &Cell) -> Result<T, String>,
     ) -> Result<Option<T>, Refusal> {
-        let Some((place, cell)) = self.cell(field) else { return Ok(None) };
+        let Some((place, cell)) = self.known_cell(field) else { return Ok(None) };
         let Some(text) = plain(cell) else { return Ok(None) };
         read(&text, place, cell).map(Some).map_err(|why| {
             Refusal::new(code, format!("`{field}` {why}: `{}`; {advice}", shortened(cell.trimmed(), 40)))
@@ -81,7 +140,7 @@ impl Row {
 
     /// The text, unless it is a mark for an unknown value, such as `n/a`.
     pub fn known(&self, field: &str) -> Option<&str> {
-        Some(self.text(field)).filter(|text| !is_unknown(text))
+        self.known_cell(field).map(|(_, cell)| cell.trimmed())
     }
 
     /// A barcode or the like, of which every character counts.
@@ -139,11 +198,10 @@ impl Row {
     }
 
     pub fn minutes(&self, field: &str) -> Result<Option<i32>, Refusal> {
-        // Distributors announce films before their length is known.
-        if ["tba", "tbc", "tbd"].iter().any(|word| word.eq_ignore_ascii_case(self.text(field))) {
-            return Ok(None);
-        }
-        self.read(field, ("bad-runtime", "write it as 112"), |text, _, _| {
+        self.read(field, ("bad-runtime", "write it as 112"), |text, place, _| {
+            if place.name.has_time_unit && whole(text).is_some() {
+                return Err("is in a column of hours or seconds".into());
+            }
             times::minutes(text).ok_or_else(|| "is not a number of minutes".into())
         })
     }
@@ -173,6 +231,11 @@ impl Row {
                 (_, Some(mark)) => mark,
                 (_, None) => return Err("may have decimals or thousands".into()),
             };
+            if place.name.has_minor_unit() {
+                return written
+                    .as_minor(mark)
+                    .ok_or_else(|| "is no number of cents, as its column says".into());
+            }
             written.minor(mark, currency)
         })
     }
@@ -187,7 +250,7 @@ impl Row {
 
     /// Splits at semicolons, bars and line breaks, and without any at commas. `Sam Hale, Jr.` is one name.
     pub fn list(&self, field: &str) -> Vec<String> {
-        let Some((_, cell)) = self.cell(field).filter(|(_, cell)| !is_unknown(cell.trimmed())) else {
+        let Some((_, cell)) = self.known_cell(field) else {
             return Vec::new();
         };
         // Programs write lists into CSV files as they print them: `["A", "B"]`, `['A', 'B']`.

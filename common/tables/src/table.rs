@@ -6,18 +6,20 @@ use std::sync::Arc;
 use types::Problem;
 use types::text::shortened;
 
-use crate::columns::{self, Field, Kind, key};
+use crate::assignment::Assignment;
 use crate::dates::{self, Order};
 use crate::decode::decode;
 use crate::delimited::Delimited;
 use crate::json::{self, Json};
+use crate::names::key;
 use crate::numbers::{Written, currency_in};
+use crate::remarks::{Footnotes, is_total};
 use crate::report::{self, ImportField};
 use crate::row::{Place, plain};
 use crate::{
     Cell, Column, Format, MAX_COLUMNS, Options, Question, Record, Records, Refusal, Report, Row, RowReport,
 };
-use crate::{unreadable, workbook};
+use crate::{Field, Kind, Layout, columns, expiry, unreadable, workbook};
 
 enum Source {
     Delimited(Delimited),
@@ -102,6 +104,8 @@ pub struct Table {
     places: Arc<Vec<Place>>,
     max_rows: usize,
     report: Report,
+    /// A question about the columns, on which all rows depend.
+    open: Option<Refusal>,
 }
 
 /// Rows beyond `max_rows` are rejected.
@@ -111,6 +115,17 @@ pub struct Table {
 pub fn read(
     file: &[u8],
     fields: &'static [Field],
+    max_rows: usize,
+    options: &Options,
+) -> Result<Table, Problem> {
+    read_with(file, fields, &[], max_rows, options)
+}
+
+/// Like [`read`], for an import that knows the exports of other systems.
+pub fn read_with(
+    file: &[u8],
+    fields: &'static [Field],
+    layouts: &'static [Layout],
     max_rows: usize,
     options: &Options,
 ) -> Result<Table, Problem> {
@@ -132,22 +147,25 @@ pub fn read(
     if header.cells.len() > MAX_COLUMNS {
         return Err(unreadable(format!("has more than {MAX_COLUMNS} columns")));
     }
-    let assigned = match &options.columns {
-        Some(list) => columns::chosen(list, header.cells.len(), fields)?,
-        None => columns::assign(&header, fields),
-    };
+    let chosen = options
+        .columns
+        .as_deref()
+        .map(|list| columns::chosen(list, header.cells.len(), fields))
+        .transpose()?;
     report.header_line = Some(header.line).filter(|line| *line > 0);
-    let place = |(index, field): (usize, &Option<&'static Field>)| {
-        let currency = currency_in(&shortened(header.cells.get(index)?.trimmed(), 100));
-        Some(Place { field: (*field)?, index, order: None, decimal_mark: None, currency })
-    };
-    let places = Arc::new(assigned.iter().enumerate().filter_map(place).collect());
-    let mut table = Table { source, header, places, max_rows, report };
-    table.describe_columns(options.columns.is_some());
+    let mut table = Table { source, header, places: Arc::default(), max_rows, report, open: None };
+    let rows = table.rows().take(max_rows).flatten();
+    let mut assignment = Assignment::new(columns::names(&table.header), rows, fields, layouts);
+    assignment.decide(chosen, table.header.line.max(1), &mut table.report);
+    table.assign(&assignment);
+    let may_lack =
+        |field: &Field| assignment.layout.is_some_and(|layout| layout.columns.contains(&("", field.name)));
     // JSON without any readable entry has no names.
     let has_names = !table.header.cells.is_empty() || table.report.format != Format::Json;
-    let missing: Vec<&Field> =
-        fields.iter().filter(|field| has_names && field.required && !table.has(field.name)).collect();
+    let missing: Vec<&Field> = fields
+        .iter()
+        .filter(|field| has_names && field.required && !table.has(field.name) && !may_lack(field))
+        .collect();
     if let Some(field) = missing.first().filter(|_| !options.is_dry_run()) {
         let found: Vec<&str> =
             table.report.columns.iter().take(20).map(|column| column.name.as_str()).collect();
@@ -157,41 +175,9 @@ pub fn read(
         return Err(Problem::invalid("header", message));
     }
     table.report.missing = missing.iter().map(|field| field.name).collect();
+    table.open = assignment.open;
     table.settle_columns();
     Ok(table)
-}
-
-/// The first value of a row that sums up the others.
-const TOTALS: [&str; 17] = [
-    "total",
-    "totals",
-    "grand total",
-    "subtotal",
-    "sum",
-    "summe",
-    "gesamt",
-    "gesamtsumme",
-    "insgesamt",
-    "zwischensumme",
-    "gesamtergebnis",
-    "totale",
-    "totaal",
-    "somme",
-    "suma",
-    "average",
-    "durchschnitt",
-];
-
-fn is_total(cells: &[Cell]) -> bool {
-    let mut filled = cells.iter().map(Cell::trimmed).filter(|text| !text.is_empty());
-    let Some(label) = filled.next().filter(|label| label.len() < 40) else { return false };
-    let label = label.split([':', '(']).next().unwrap_or_default().trim_end();
-    // A film of that name has a date, a director or the like.
-    let is_figure = |text: &str| {
-        let is_number = Written::new(&shortened(text, 40)).is_some_and(|number| !number.marks().is_empty());
-        is_number || text.starts_with('=') || text.bytes().all(|b| b.is_ascii_digit() || b == b':')
-    };
-    TOTALS.iter().any(|word| word.eq_ignore_ascii_case(label)) && filled.all(is_figure)
 }
 
 impl Table {
@@ -232,13 +218,20 @@ impl Table {
     #[allow(clippy::result_large_err, reason = "it is a line of the report, and no error that is passed up")]
     pub fn rows(&self) -> impl Iterator<Item = Result<Row, RowReport>> + Send + '_ {
         let records = self.data().take_while(|_| self.report.missing.is_empty());
-        records.enumerate().map(|(index, record)| match self.left_out(index, &record) {
-            Some(report) => Err(report),
-            None => Ok(Row { line: record.line, cells: record.cells, places: self.places.clone() }),
+        let mut footnotes = Footnotes::default();
+        records.enumerate().map(move |(index, record)| {
+            match (self.left_out(index, &record, &mut footnotes), &self.open) {
+                (Some(report), _) => Err(report),
+                (None, Some(open)) => Err(RowReport::rejected(record.line, None, open.clone())),
+                (None, None) => {
+                    Ok(Row { line: record.line, cells: record.cells, places: self.places.clone() })
+                }
+            }
         })
     }
 
-    fn left_out(&self, index: usize, Record { line, cells, fault }: &Record) -> Option<RowReport> {
+    fn left_out(&self, index: usize, record: &Record, footnotes: &mut Footnotes) -> Option<RowReport> {
+        let Record { line, cells, fault } = record;
         let mut filled = cells.iter().map(Cell::trimmed).filter(|text| !text.is_empty());
         let (first, is_alone) = (filled.next().unwrap_or_default(), filled.next().is_none());
         let rejected = |why| Some(RowReport::rejected(*line, None, why));
@@ -267,6 +260,9 @@ impl Table {
         if (is_alone && first.starts_with("```")) || (cells.len() < names.len() && first.starts_with("# ")) {
             return skipped("comment", "it is a comment");
         }
+        if footnotes.is_next(record) {
+            return skipped("comment", "it is a note below the table");
+        }
         let is_unit = |cell: &Cell| {
             cell.text.len() < 12
                 && ["", "min", "mins", "minutes", "minuten"].contains(&key(&cell.text).as_str())
@@ -283,13 +279,22 @@ impl Table {
         None
     }
 
-    fn describe_columns(&mut self, are_chosen: bool) {
+    fn assign(&mut self, assignment: &Assignment) {
+        let place = |(index, field): (usize, &Option<&'static Field>)| {
+            let (field, name) = ((*field)?, assignment.names[index].clone());
+            let (tier, currency) = (assignment.tier(index, field), currency_in(&name.written));
+            Some(Place { field, index, name, tier, order: None, decimal_mark: None, currency })
+        };
+        self.places = Arc::new(assignment.assigned.iter().enumerate().filter_map(place).collect());
+        self.report.layout = assignment.layout.map(|layout| layout.name);
         let first: Vec<Record> = self.data().take(columns::HEADER_SEARCH).collect();
         let column = |(index, name): (usize, &Cell)| {
             let values = first.iter().filter_map(|record| record.cells.get(index)).map(Cell::trimmed);
             Column {
                 name: shortened(name.trimmed(), 100),
                 field: self.places.iter().find(|place| place.index == index).map(|place| place.field.name),
+                is_status: false,
+                is_settled: assignment.settled[index],
                 examples: values
                     .filter(|text| !text.is_empty())
                     .take(3)
@@ -298,19 +303,8 @@ impl Table {
             }
         };
         let columns: Vec<Column> = self.header.cells.iter().enumerate().map(column).collect();
-        let ignored = columns.iter().enumerate().filter(|(_, column)| column.field.is_none());
-        let ignored: Vec<String> = ignored
-            .filter(|(_, column)| !column.name.is_empty() || !column.examples.is_empty())
-            .map(
-                |(index, column)| {
-                    if column.name.is_empty() { format!("#{}", index + 1) } else { column.name.clone() }
-                },
-            )
-            .collect();
-        if !ignored.is_empty() && !are_chosen {
-            self.report.warn(format!("these columns are ignored: {}", ignored.join(", ")));
-        }
         self.report.columns = columns;
+        self.report.warn_of_ignored_columns();
     }
 
     fn settle_columns(&mut self) {
@@ -318,9 +312,10 @@ impl Table {
         for place in &mut places {
             match place.field.kind {
                 Kind::Text => {}
-                Kind::Date => {
+                kind @ (Kind::Date | Kind::Expiry) => {
+                    let meanings = if kind == Kind::Date { dates::meanings } else { expiry::meanings };
                     let readings = |text: &str| {
-                        let meanings = dates::meanings(text).into_iter();
+                        let meanings = meanings(text).into_iter();
                         meanings.filter_map(|(order, date)| Some((order?.name(), date.to_string()))).collect()
                     };
                     let order = self.settle(place, "date-order", "which date is", readings);
@@ -373,6 +368,9 @@ impl Table {
         let (fitting, mut question) = (fitting?, open?);
         if let [way] = fitting.as_slice() {
             return Some((*way).to_owned());
+        }
+        if place.field.kind == Kind::Expiry {
+            return None;
         }
         // If no way fits all values, the file mixes them, and all remain possible.
         question.choices.retain(|choice| fitting.is_empty() || fitting.contains(&choice.id.as_str()));

@@ -13,7 +13,7 @@ use common::{CinemaId, GiftCodeId, Problem, ShowId, clock};
 use engine::leaders::{CommandResult, LeaderError};
 use futures::StreamExt;
 use serde::{Deserialize, Serialize};
-use show::book::{Book, CodeDigest, GiftCode};
+use show::book::{Book, BookCommand, CodeDigest, GiftCode};
 use show::imports::{CardImport, OldCard};
 use show::{Command, versions};
 
@@ -239,7 +239,7 @@ async fn compare_in(
 }
 
 /// What the import of each card would do. `None` for a new card that another cinema of the company has imported: it pays
-/// here already, and a second one would double its balance.
+/// here already, and a second one would double its balance. Also for an empty one that still pays there.
 pub async fn compare(
     app: &App,
     cinema: &Cinema,
@@ -257,9 +257,17 @@ pub async fn compare(
             continue;
         }
         let there = compare_in(app, (cinema, book), cards, None).await.map_err(calls::unavailable)?;
-        for (here, there) in compared.iter_mut().zip(there) {
-            if *here == Some(CardImport::New) && there != CardImport::New {
-                *here = None;
+        for (at, there) in there.into_iter().enumerate() {
+            let is_theirs = match (compared[at], there) {
+                (Some(CardImport::New), _) => there != CardImport::New,
+                (Some(CardImport::Empty), CardImport::Corrects { was }) => was > 0,
+                (Some(CardImport::Empty), CardImport::InUse { left: 1.., .. }) => {
+                    find(app, book, cards[at]).await?.is_none_or(|found| !found.is_blocked)
+                }
+                _ => false,
+            };
+            if is_theirs {
+                compared[at] = None;
             }
         }
     }
@@ -277,4 +285,15 @@ pub async fn import(
     let imported = compare_in(app, (cinema, book), cards, Some(caller)).await;
     *app.state::<Prefixes>().of(book).lock().await = None;
     Ok(imported?)
+}
+
+/// The card of this book with the listed code and PIN.
+pub async fn find(app: &App, book: ShowId, card: &ListedCard) -> Result<Option<GiftCode>, Problem> {
+    Ok(ImportedCall::Find(card.typed.digest(book)).send(app, book).await.map_err(calls::unavailable)?.found)
+}
+
+pub async fn block(app: &App, id: GiftCodeId, caller: &CallerContext) -> Result<(), Problem> {
+    let from = caller.origin().address.map(|address| address.to_string());
+    let call = calls::BookCall::Execute { command: BookCommand::Block { id }, by: caller.by, from };
+    calls::codes(app, id.show(), &call).await.map(drop)
 }

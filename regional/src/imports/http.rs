@@ -6,7 +6,7 @@ use common::authz::Authorized;
 use common::http::{Json, Path, Query, read_body};
 use common::problem::ProblemDetails;
 use common::{CinemaId, Problem};
-use tables::{Field, Options, Report, Row, RowReport};
+use tables::{Field, Layout, Options, Report, Row, RowReport};
 
 use crate::app::App;
 use crate::cinemas::{self, model::Cinema};
@@ -20,6 +20,8 @@ pub(super) struct Import {
     pub cinema: Cinema,
     /// `None` in a dry run.
     pub caller: Option<CallerContext>,
+    /// Whether the caller may block the cards, or cancel the tickets, that the file lists as void.
+    pub may_end: bool,
     /// It has the rows that the reader has already skipped or refused.
     pub report: Report,
 }
@@ -29,20 +31,20 @@ impl Import {
         app: &App,
         (cinema, caller): (CinemaId, CallerContext),
         (options, request): (Options, Request),
-        (fields, max_rows): (&'static [Field], usize),
+        (fields, layouts, max_rows): (&'static [Field], &'static [Layout], usize),
     ) -> Result<(Self, Vec<Row>), Problem> {
         let cinema = cinemas::find(app, cinema).await?;
         let file = read_body(request, &()).await?;
         let caller = (!options.is_dry_run()).then_some(caller);
         let read = READERS.run(cinema.id, move || {
-            let table = tables::read(&file, fields, max_rows, &options)?;
+            let table = tables::read_with(&file, fields, layouts, max_rows, &options)?;
             let mut report = table.report();
             let rows: Vec<Row> =
                 table.rows().filter_map(|row| row.map_err(|done| report.add(done)).ok()).collect();
             Ok::<_, Problem>((report, rows))
         });
         let (report, rows) = read.await.map_err(Problem::internal)??;
-        Ok((Self { cinema, caller, report }, rows))
+        Ok((Self { cinema, caller, may_end: false, report }, rows))
     }
 
     fn finish(mut self, mut rows: Vec<RowReport>) -> Json<Report> {
@@ -57,7 +59,10 @@ impl Import {
 ///
 /// The body is a CSV file, a workbook or JSON, of at most 8 MiB and 2,000 rows. Columns: `date`, `time` (or both in `date`),
 /// `hall`, `film`, and optionally `year`, `format`, `attributes`, `audio_language`, `subtitle_language`, `note`, `runtime_min`,
-/// `advertising_min`, `interval_min` and `status`. Times are the cinema's. The films must exist, and prices follow the price
+/// `advertising_min`, `interval_min`, `status`, `cinema`, `visibility`, `end_date` and the other `fields` of the report. A row
+/// with an `end_date` has a result for each show of its run, and 2,000 is also the limit of shows.
+///
+/// Times are the cinema's. The films must exist, and prices follow the price
 /// card. A show with the same hall, start and film gets the facts of its row.
 #[utoipa::path(
     post, path = "/v1/cinemas/{id}/imports/programme", tag = "shows", operation_id = "import_programme",
@@ -80,7 +85,7 @@ pub(super) async fn programme(
     request: Request,
 ) -> Result<Json<Report>, Problem> {
     let caller = CallerContext::new(&authorized, origin, true);
-    let table = (super::programme::FIELDS, super::programme::MAX_ROWS);
+    let table = (super::programme::FIELDS, super::programme::LAYOUTS, super::programme::MAX_ROWS);
     let (mut import, rows) = Import::read(&app, (id, caller.clone()), (options, request), table).await?;
     let rows = super::programme::import(&app, &mut import, &caller, &rows).await?;
     Ok(import.finish(rows))
@@ -90,7 +95,8 @@ pub(super) async fn programme(
 ///
 /// The body is a CSV file, a workbook or JSON, of at most 8 MiB and 20,000 rows. Columns: `code`, `balance`, and optionally
 /// `pin`, `currency`, `expires` and `status`. The cards keep their codes, and appear in no takings. A later import corrects the
-/// balance of a card until it is used here.
+/// balance of a card until it is used here, and ends a card that has become void; one that was used here is then blocked,
+/// which needs `gift_code:block`. Exports of Square, Shopify and pretix are recognised.
 #[utoipa::path(
     post, path = "/v1/cinemas/{id}/imports/gift-cards", tag = "payments", operation_id = "import_gift_cards",
     params(("id" = CinemaId, Path), Options),
@@ -114,8 +120,9 @@ pub(super) async fn gift_cards(
 ) -> Result<Json<Report>, Problem> {
     app.require_version(show::versions::IMPORTS)?;
     let caller = CallerContext::new(&authorized, origin, true);
-    let table = (super::gift_cards::FIELDS, super::gift_cards::MAX_ROWS);
+    let table = (super::gift_cards::FIELDS, super::gift_cards::LAYOUTS, super::gift_cards::MAX_ROWS);
     let (mut import, rows) = Import::read(&app, (id, caller), (options, request), table).await?;
+    import.may_end = authorized.may_here("gift_code", "block");
     let rows = super::gift_cards::import(&app, &mut import, &rows).await?;
     Ok(import.finish(rows))
 }
@@ -123,9 +130,12 @@ pub(super) async fn gift_cards(
 /// Import tickets that another system sold
 ///
 /// The body is a CSV file, a workbook or JSON, of at most 8 MiB and 20,000 rows. Columns: `barcode`, `date`, `time` (or both in
-/// `date`), and as far as needed `hall`, `film`, `row`, `seat`, `quantity`, `category`, `booking`, `name`, `email`, `phone` and
-/// `status`. The shows must exist. The tickets take their seats, and their barcodes admit. They have no price, cause no mail
-/// and appear in no takings.
+/// `date`), and as far as needed `hall`, `film`, `row`, `seat`, `quantity`, `category`, `booking`, `name`, `email`, `phone`,
+/// `first_name`, `last_name`, `cinema` and `status`. Exports of Eventbrite and pretix are recognised.
+///
+/// The shows must exist. The tickets take their seats, and their barcodes admit. They have no price, cause no mail
+/// and appear in no takings. The answer `void-tickets:cancel` cancels imported tickets that the file lists as void, which
+/// needs `reservation:cancel`.
 #[utoipa::path(
     post, path = "/v1/cinemas/{id}/imports/tickets", tag = "tickets", operation_id = "import_tickets",
     params(("id" = CinemaId, Path), Options),
@@ -149,8 +159,9 @@ pub(super) async fn tickets(
 ) -> Result<Json<Report>, Problem> {
     app.require_version(show::versions::IMPORTS)?;
     let caller = CallerContext::new(&authorized, origin, true);
-    let table = (super::tickets::FIELDS, super::tickets::MAX_ROWS);
+    let table = (super::tickets::FIELDS, super::tickets::LAYOUTS, super::tickets::MAX_ROWS);
     let (mut import, rows) = Import::read(&app, (id, caller), (options, request), table).await?;
+    import.may_end = authorized.may_here("reservation", "cancel");
     let rows = super::tickets::import(&app, &mut import, &rows).await?;
     Ok(import.finish(rows))
 }

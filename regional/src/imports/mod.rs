@@ -13,6 +13,7 @@ mod status;
 #[cfg(test)]
 mod tests;
 mod tickets;
+mod words;
 
 use axum::extract::DefaultBodyLimit;
 use common::authz::Permission;
@@ -26,8 +27,7 @@ use crate::forward::route;
 pub const FEATURE: Feature = Feature {
     routes,
     permissions: PERMISSIONS,
-    calls: &[route::<tickets::TicketsCall>()],
-    state: |states| states.add(http::Readers::default()),
+    calls: &[route::<tickets::TicketsCall>(), route::<tickets::VoidCall>()],
     ..Feature::NONE
 };
 

@@ -1,21 +1,12 @@
 //! Why a row is left out. Exports also list what was canceled, and that must not become valid here.
 
-use common::text::fold;
-use tables::{Field, Refusal, Row, RowReport};
-
-use super::cells::{cell, quoted};
+use tables::{Field, Question, Refusal, Report, Row, RowReport, Statuses};
 
 pub(super) const FIELD: Field = Field::text(
     "status",
     &["state", "zustand", "ticket_status", "card_status", "active", "is_active", "aktiv"],
-);
-
-const VALID: &str = "valid active activated ok paid sold confirmed issued open unused scheduled published onsale public \
-    partiallyused partiallyredeemed gultig aktiv aktiviert bezahlt verkauft bestatigt offen geplant teileingelost \
-    yes true ja wahr";
-const VOID: &str = "canceled cancelled void voided refunded blocked expired inactive disabled deleted used redeemed invalid \
-    lost stolen storniert storno erstattet gesperrt abgelaufen inaktiv geloscht eingelost entwertet ungultig abgesagt \
-    no false nein falsch";
+)
+.verbatim();
 
 pub(super) enum LeftOut {
     /// Nothing is wrong with the row, but there is nothing to import.
@@ -48,17 +39,19 @@ impl LeftOut {
     }
 }
 
-pub(super) fn require_valid(row: &Row) -> Result<(), LeftOut> {
-    let written = cell(row, FIELD.name);
-    let word: String = fold(written).chars().filter(|c| c.is_alphanumeric()).collect();
-    let is_in = |words: &str| words.split_whitespace().any(|known| known == word);
-    if word.is_empty() || is_in(VALID) {
-        Ok(())
-    } else if is_in(VOID) {
-        Err(LeftOut::skipped("not-valid", format!("its status is {}", quoted(written))))
-    } else {
-        let reason =
-            format!("the status {} is unknown; write \"valid\", or ignore the column", quoted(written));
-        Err(LeftOut::refused("unknown-status", reason))
+pub(super) fn require_valid(statuses: &Statuses, row: &Row, report: &mut Report) -> Result<(), LeftOut> {
+    statuses.why_void(row, report)?.map_or(Ok(()), |why| Err(LeftOut::skipped("not-valid", why)))
+}
+
+/// Asks once whether to end what an earlier import has made of void rows. If not, the row's result says so.
+pub(super) fn is_to_end(kind: &'static str, text: &str, result: &mut RowReport, report: &mut Report) -> bool {
+    let question = Question::new(kind, "all", result.line, result.title.clone().unwrap_or_default(), text)
+        .choice("cancel", "yes")
+        .choice("stay-valid", "no, they stay valid");
+    match report.ask(question) {
+        Ok(answer) if answer == "cancel" => return true,
+        Ok(_) => result.warnings.push("it is still valid here, from an earlier import".into()),
+        Err(open) => LeftOut::from(open).mark(result),
     }
+    false
 }

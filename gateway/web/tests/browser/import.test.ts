@@ -36,6 +36,12 @@ test('a manager imports a programme and sold tickets, and an old barcode admits 
   await page.getByRole('heading', { name: '1 row was imported' }).waitFor();
   await untilListed(cinema, () => true);
 
+  await page.goto('/staff/import?kind=gift-cards');
+  await choose(page, `Code,Value,Amount,Status\nA-${cinema.id},50.00,12.50,Parked\nB-${cinema.id},30.00,5.00,active\n`);
+  await page.getByRole('radio', { name: 'Amount' }).check();
+  await page.getByRole('group', { name: 'Parked' }).getByRole('radio', { name: 'Yes' }).check();
+  await page.getByText(/2 cards with .*17.50.* largest balance is .*12.50/).waitFor();
+
   await page.goto('/staff/import?kind=tickets');
   await choose(page, `Barcode,Date,Time,Seats,Name\n00815471,${day},20:00,"A1, A2",Ann Example\n`);
   await page.getByRole('button', { name: 'Import 1 row' }).click();

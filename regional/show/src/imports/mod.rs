@@ -5,6 +5,8 @@
 
 pub(crate) mod cards;
 pub(crate) mod tickets;
+mod void;
 
 pub use cards::{CardImport, OldCard};
-pub use tickets::{Barcode, ImportedTicket, OldSale, OldTicket, Placement, Unplaced, place};
+pub use tickets::{Barcode, ImportedTicket, OldSale, OldTicket, Placement, Unplaced, place, place_after};
+pub use void::{StillValid, VoidTicket, still_valid};

@@ -69,9 +69,9 @@ pub struct ImportedTicket {
 /// What the state knows of an imported ticket, or of its successor.
 #[derive(Clone, Debug)]
 pub(crate) struct Source {
-    barcode: Barcode,
+    pub(super) barcode: Barcode,
     /// The name of the seat at the import.
-    seat: Box<str>,
+    pub(super) seat: Box<str>,
 }
 
 /// What the import of a ticket would do.
@@ -105,6 +105,14 @@ pub enum Unplaced {
 
 /// The placement of every ticket of the sales, in their order.
 pub fn place(show: &Show, sales: &[OldSale]) -> Vec<Placement> {
+    place_after(show, sales, &[])
+}
+
+/// Like [`place`], as if the tickets `ending` were canceled.
+pub fn place_after(show: &Show, sales: &[OldSale], ending: &[TicketId]) -> Vec<Placement> {
+    let freed: BTreeSet<u32> = ending.iter().filter_map(|id| Some(show.ticket(*id)?.1.seat)).collect();
+    let status =
+        |seat: u32| if freed.contains(&seat) { SeatStatus::Free } else { show.seats[seat as usize].status() };
     let tickets: Vec<&OldTicket> = sales.iter().flat_map(|sale| &sale.tickets).collect();
     let is_numbered = !show.plan.facts.rules.free_seating;
     let named = |ticket: &OldTicket| {
@@ -128,7 +136,7 @@ pub fn place(show: &Show, sales: &[OldSale]) -> Vec<Placement> {
     let mut taken = BTreeSet::new();
     let mut free = show.plan.present().filter(|seat| {
         let is_general = !matches!(show.plan.place(*seat).kind, SeatType::Accessible | SeatType::Companion);
-        is_general && show.seats[*seat as usize].is_free()
+        is_general && status(*seat) == SeatStatus::Free
     });
     let placement = |(ticket, same): (&OldTicket, Option<TicketId>)| {
         if let Some(known) = same {
@@ -147,7 +155,7 @@ pub fn place(show: &Show, sales: &[OldSale]) -> Vec<Placement> {
             None if is_numbered => return Err(Unplaced::NoSeat),
             None => free.next().ok_or(Unplaced::SoldOut)?,
         };
-        match show.seats[seat as usize].status() {
+        match status(seat) {
             SeatStatus::Free if taken.insert(seat) => Ok(Placement::New { seat }),
             SeatStatus::Free => Err(Unplaced::SeatTwice),
             SeatStatus::Blocked => Err(Unplaced::SeatBlocked),
@@ -158,7 +166,7 @@ pub fn place(show: &Show, sales: &[OldSale]) -> Vec<Placement> {
 }
 
 /// Other systems write `a 07`, `A-7` or `A/7` for `A7`.
-fn seat_named(show: &Show, name: &str) -> Option<u32> {
+pub(super) fn seat_named(show: &Show, name: &str) -> Option<u32> {
     let usual = || {
         let upper = name.to_uppercase();
         let row = upper.trim_end_matches(|c: char| c.is_ascii_digit());

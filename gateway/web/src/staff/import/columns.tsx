@@ -14,7 +14,10 @@ export const fieldName = (kind: Kind, field: string): string =>
   text.fields[`${kind}.${field}`] ?? text.fields[field] ?? field;
 
 export function Columns({ kind, report, reading, onChange }: Props & { kind: Kind; report: Report }) {
-  const fields = reading.columns ?? report.columns.map(({ field }) => field ?? '');
+  // Choosing another column must not answer an open question about this one.
+  const isOpen = (field: string) =>
+    report.questions.some(({ id, answer }) => id === `which-column.${field}` && !answer);
+  const fields = reading.columns ?? report.columns.map(({ field }) => (field && !isOpen(field) ? field : ''));
   // A field has one column.
   const assign = (column: number, field: string) =>
     onChange({ ...reading, columns: fields.map((old, at) => (at === column ? field : old === field ? '' : old)) });
@@ -25,9 +28,10 @@ export function Columns({ kind, report, reading, onChange }: Props & { kind: Kin
           {text.missing(report.missing.map(field => fieldName(kind, field)).join(', '))}
         </p>
       )}
+      {report.layout && <p>{text.layout(report.layout)}</p>}
       <Table label={text.columns} heads={[text.column, text.examples, text.readAs]}>
-        {report.columns.map(({ name, examples }, at) => (
-          <tr key={at} class={fields[at] ? undefined : 'ignored'}>
+        {report.columns.map(({ name, examples, field, is_status }, at) => (
+          <tr key={at} class={field || is_status ? undefined : 'ignored'}>
             <th scope="row">{name || text.columnNumber(at + 1)}</th>
             <td class="examples">{examples.join(' · ')}</td>
             <td>
@@ -36,7 +40,9 @@ export function Columns({ kind, report, reading, onChange }: Props & { kind: Kin
                 value={fields[at] ?? ''}
                 onChange={event => assign(at, event.currentTarget.value)}
               >
-                <option value="">{text.ignore}</option>
+                <option value="">
+                  {field && !fields[at] ? text.seeQuestions : is_status && !field ? text.alsoStatus : text.ignore}
+                </option>
                 {report.fields.map(({ name }) => (
                   <option key={name} value={name}>
                     {fieldName(kind, name)}

@@ -13,7 +13,10 @@ interface Props {
 export function Questions({ questions, reading, onChange }: Props) {
   const answers = reading.answers ?? {};
   const answer = (id: string, choice: string) => onChange({ ...reading, answers: { ...answers, [id]: choice } });
-  const chosen = ({ id, kind }: Question) => answers[id] ?? answers[kind];
+  const chosen = ({ id, kind, answer }: Question) => answers[id] ?? answers[kind] ?? answer;
+  const subjectOf = ({ kind, subject }: Question) => (kind === 'which-column' && text.fields[subject]) || subject;
+  const labelOf = ({ kind }: Question, id: string, label: string) =>
+    (kind === 'ignored-column' && text.fields[id]) || (text.choices[id]?.(label) ?? label);
   // The server takes an answer under the name of a kind for all its questions.
   const fitsOpenOnes = (question: Question) => {
     const open = questions.filter(other => other.kind === question.kind && !chosen(other));
@@ -25,7 +28,7 @@ export function Questions({ questions, reading, onChange }: Props) {
       {questions.map(question => (
         <fieldset key={question.id} class="field">
           <legend>
-            {text.asked[question.kind]?.(question.subject) ?? question.text}{' '}
+            {text.asked[question.kind]?.(subjectOf(question)) ?? question.text}{' '}
             <span class="soft">{text.inLine(question.line)}</span>
           </legend>
           {question.choices.map(({ id, label }) => (
@@ -36,7 +39,7 @@ export function Questions({ questions, reading, onChange }: Props) {
                 checked={chosen(question) === id}
                 onChange={() => answer(question.id, id)}
               />
-              {text.choices[id]?.(label) ?? label}
+              {labelOf(question, id, label)}
             </label>
           ))}
           {fitsOpenOnes(question) && (

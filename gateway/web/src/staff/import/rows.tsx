@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 
 import { imports as text } from '../../text/imports.ts';
 import { Button } from '../../ui/button.tsx';
+import { money } from '../../ui/money.ts';
 import { sentence } from '../frame/form.tsx';
 import { Table } from '../frame/table.tsx';
 import { fieldName } from './columns.tsx';
@@ -11,6 +12,7 @@ import type { Kind, Report, Row } from './upload.ts';
 
 const OUTCOMES = ['created', 'updated', 'unchanged', 'skipped', 'rejected'] as const;
 const BADGES = { created: 'good', updated: 'warn', unchanged: 'off', skipped: 'off', rejected: 'bad' };
+const WAITING = ['open-question', 'unknown-status'];
 const ROWS_AT_ONCE = 50;
 
 const urgency = ({ outcome, warnings }: Row) =>
@@ -39,6 +41,14 @@ export function Rows({ kind, report }: { kind: Kind; report: Report }) {
           </button>
         ))}
       </div>
+      {report.balances && (
+        <p>
+          <strong>
+            {text.balances(report.balances.cards, money(report.balances.sum), money(report.balances.largest))}
+          </strong>{' '}
+          {text.compareBalances}
+        </p>
+      )}
       {report.warnings.map(warning => (
         <p key={warning} class="notice" lang="en">
           {sentence(warning)}
@@ -76,7 +86,7 @@ const Notes = ({ kind, row: { code, reason, warnings, changes } }: { kind: Kind;
   <>
     {reason && (
       <small>
-        {text.reasons[code ?? '']} {code !== 'open-question' && <span lang="en">{sentence(reason)}</span>}
+        {text.reasons[code ?? '']} {!WAITING.includes(code ?? '') && <span lang="en">{sentence(reason)}</span>}
       </small>
     )}
     {!!changes?.length && (

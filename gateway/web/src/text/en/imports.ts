@@ -51,18 +51,54 @@ const fields: Record<string, string> = {
   name: 'Customer’s name',
   email: 'Email address',
   phone: 'Phone',
+  first_name: 'First name',
+  last_name: 'Last name',
+  cinema: 'Cinema',
+  time_zone: 'Time zone',
+  version: 'Version of the film',
+  visibility: 'Kind of show, or visibility',
+  published: 'Published or draft',
+  private: 'Private or public',
+  sales_via: 'Sales channels',
+  end_date: 'Last day',
+  weekdays: 'Days of the week',
+  feature_start_time: 'Start of the film',
+  end_time: 'End of the film',
+  cleanup_end_time: 'End of cleaning',
+  cleaning_min: 'Cleaning in minutes',
 };
 
 /** By the kind of question. The server's text applies to others. */
 const asked: Sentences = {
+  'which-column': field => `Several columns fit “${field}”. Which is right?`,
+  'ignored-column': name => `What does the column “${name}” contain?`,
+  'status-column': example => `Does the column with “${example}” tell which rows are no longer valid?`,
+  'unknown-status': status => `Are rows with the status “${status}” valid?`,
   'short-pin': pin => `The PIN ${pin} is shorter than most. What is printed on the card?`,
   'moved-show': time => `A show at ${time} has changed its hall. Which halls does the file name?`,
   'half-of-day': time => `Which time is “${time}”?`,
-  'used-card': amount => `A card was partly used. Is “${amount}” what is left?`,
+  'used-card': amount => `A card was used. Is “${amount}” what is left?`,
   'night-show': time => `A show after midnight is listed as ${time}. When does it start?`,
+  'which-cinema': name => `Is “${name}” this cinema?`,
+  'which-year': date => `Which date is “${date}”?`,
+  'which-time': () => 'Which column has the start of the show?',
+  'which-zone': time => `Which time is “${time}” at the cinema?`,
+  'which-language': word => `Which language is “${word}”?`,
+  'which-visibility': value => `Who may see a show with “${value}”?`,
+  'unknown-film': title => `There is no film “${title}”. Choose the one that is meant, or add it first.`,
+  run: dates => `A row has the dates ${dates}. Is there a show on each day?`,
 };
 
 const choices: Sentences = {
+  ignore: () => 'Ignore this column',
+  status: () => 'Yes',
+  valid: () => 'Yes',
+  void: () => 'No',
+  cancel: () => 'Yes',
+  'stay-valid': () => 'No, they stay valid',
+  'used-up': () => 'No, nothing is left',
+  'of-booking': () => 'The whole booking: each row is one ticket',
+  'of-row': () => 'Each row',
   'present-halls': () => 'The present ones',
   'earlier-halls': () => 'The earlier ones: leave these rows out',
   'is-left': () => 'Yes',
@@ -71,10 +107,22 @@ const choices: Sentences = {
   'next-date': time => `${time}: the file has the date of the evening before`,
   first: time => `${time}, before the clocks go back`,
   second: time => `${time}, after the clocks go back`,
+  here: () => 'Yes',
+  elsewhere: () => 'No, leave its rows out',
+  'no-language': () => 'None',
+  'as-public': () => 'Everyone',
+  'as-private': () => 'Those who have its link',
+  'as-draft': () => 'Only managers, as a draft',
+  'leave-out': () => 'Leave these rows out',
+  'each-day': () => 'Yes',
+  'first-day': () => 'No, only on the first',
 };
 
 /** By the code of a row's reason. The server's English text follows. */
-const reasons: Record<string, string> = { 'open-question': 'Waits for an answer above.' };
+const reasons: Record<string, string> = {
+  'open-question': 'Waits for an answer above.',
+  'unknown-status': 'Its status waits for an answer above.',
+};
 
 const problems: Record<string, string> = {
   'unreadable-file': 'The file cannot be read as a table.',
@@ -140,6 +188,12 @@ export const imports = {
   readAs: 'Read as',
   readColumnAs: (column: string) => `Read “${column}” as`,
   ignore: 'Ignore',
+  alsoStatus: 'Checked as a status',
+  seeQuestions: 'See the questions',
+  layout: (system: string) => `This is an export of ${system}.`,
+  balances: (cards: number, sum: string, largest: string) =>
+    `${plural(cards, { one: '# card', other: '# cards' })} with ${sum} in all; the largest balance is ${largest}.`,
+  compareBalances: 'Compare this with the old system.',
   missing: (fields: string) => `Choose the column for: ${fields}.`,
   moreOptions: 'Sheet, header and encoding',
   sheet: 'Sheet',

@@ -1,5 +1,8 @@
 //! The three imports in one region with a real Postgres.
 
+mod cards;
+mod tickets;
+
 use common::catalogue::Movie;
 use common::{CinemaId, MovieId, UserId, clock};
 use engine::testing::{owned_by, show_with};
@@ -12,14 +15,14 @@ use crate::testing::box_office::{BoxOffice, Caller};
 use crate::testing::{Answer, wait_until};
 
 /// A cinema in Berlin with `Hall 1` and `Hall 2` of the seats A1 to B4, a price card, and the film `Paper Moons`.
-struct House {
-    office: BoxOffice,
-    cinema: CinemaId,
+pub(super) struct House {
+    pub(super) office: BoxOffice,
+    pub(super) cinema: CinemaId,
     _projector: DropGuard,
 }
 
-async fn new_cinema(office: &BoxOffice) -> CinemaId {
-    let cinema = json!({"name": "Lichtburg", "address": "Main Street 1", "latitude": 52.5, "longitude": 13.4,
+pub(super) async fn new_cinema(office: &BoxOffice) -> CinemaId {
+    let cinema = json!({"name": "Roxy", "address": "Main Street 1", "latitude": 52.5, "longitude": 13.4,
         "time_zone": "Europe/Berlin", "currency": "EUR"});
     let cinema: CinemaId = office.region.write("POST", "/v1/cinemas", cinema).await.id().parse().unwrap();
     owned_by(&office.region.app.engine, cinema.book(), "eu", 1);
@@ -27,59 +30,89 @@ async fn new_cinema(office: &BoxOffice) -> CinemaId {
 }
 
 /// The last Sunday of this month in the next year, on which the clocks change in March and in October.
-fn last_sunday(month: i8) -> Date {
+pub(super) fn last_sunday(month: i8) -> Date {
     let year = clock::now().to_zoned(jiff::tz::TimeZone::UTC).year() + 1;
     jiff::civil::date(year, month, 1).nth_weekday_of_month(-1, Weekday::Sunday).unwrap()
 }
 
+/// A file of `samples/`, whose dates in the future stay there.
+fn sample(name: &str) -> String {
+    let path = format!("{}/src/imports/samples/{name}", env!("CARGO_MANIFEST_DIR"));
+    let year = last_sunday(1).year();
+    let file = std::fs::read_to_string(path).unwrap().replace("2027-06", &format!("{year}-06"));
+    [("31.12.30", 30), ("31.12.29", 29), ("12/2032", 32)].iter().fold(file, |file, (date, own)| {
+        file.replace(date, &format!("{}{}", &date[..date.len() - 2], (year % 100).max(*own)))
+    })
+}
+
 /// The outcome of each row, or the code of the reason for which it is left out.
-fn outcomes(report: &Value) -> Vec<&str> {
+pub(super) fn outcomes(report: &Value) -> Vec<&str> {
     let rows = report["rows"].as_array().unwrap();
     rows.iter().map(|row| row["code"].as_str().or(row["outcome"].as_str()).unwrap()).collect()
 }
 
 impl House {
-    async fn open() -> Self {
+    pub(super) async fn open() -> Self {
+        Self::with(&["Hall 1", "Hall 2"], (2, 4), &[("adult", 1000)], &["Paper Moons"]).await
+    }
+
+    /// The cinema of the files in `samples/`. Its `Studio` has free seating.
+    pub(super) async fn roxy() -> Self {
+        let prices = [("adult", 900), ("child", 600)];
+        Self::with(&["Hall 1", "Hall 2", "Studio"], (8, 10), &prices, &["Paper Moons", "The Long Field"])
+            .await
+    }
+
+    async fn with(halls: &[&str], (rows, seats): (u8, u8), prices: &[(&str, i64)], films: &[&str]) -> Self {
         let (office, stop) = (BoxOffice::open().await, CancellationToken::new());
         let (cinema, region) = (new_cinema(&office).await, &office.region);
-        for name in ["Hall 1", "Hall 2"] {
-            let hall = json!({"name": name, "grid": {"rows": 2, "seats": 4}});
+        for name in halls {
+            let hall = json!({"name": name, "grid": {"rows": rows, "seats": seats}, "free_seating": *name == "Studio"});
             assert_eq!(region.write("POST", &format!("/v1/cinemas/{cinema}/halls"), hall).await.status, 201);
         }
-        let card = json!({"currency": "EUR", "terms": {}, "rules": [{"name": "Always", "prices": [{"seat_type": "standard", "category": "adult", "amount": 1000}]}]});
+        let price = |(category, amount): &(&str, i64)| json!({"seat_type": "standard", "category": category, "amount": amount});
+        let prices: Vec<Value> = prices.iter().map(price).collect();
+        let card = json!({"currency": "EUR", "terms": {}, "rules": [{"name": "Always", "prices": prices}]});
         let stored = region.write("PUT", &format!("/v1/cinemas/{cinema}/price-card"), card).await;
         assert!(stored.status.is_success(), "{}", stored.body);
-        let film = json!({"id": MovieId::new(), "title": "Paper Moons", "runtime_min": 100, "cast": [], "version": 1});
-        let film: Movie = serde_json::from_value(film).unwrap();
-        store::put(&region.app.pool.get().await.unwrap(), &film, false).await.unwrap();
+        for title in films {
+            let film =
+                json!({"id": MovieId::new(), "title": title, "runtime_min": 100, "cast": [], "version": 1});
+            let film: Movie = serde_json::from_value(film).unwrap();
+            store::put(&region.app.pool.get().await.unwrap(), &film, false).await.unwrap();
+        }
         drop(region.project(&stop));
         Self { office, cinema, _projector: stop.drop_guard() }
     }
 
-    async fn import_into(&self, cinema: CinemaId, kind: &str, file: &str) -> Value {
+    pub(super) async fn import_into(&self, cinema: CinemaId, kind: &str, file: &str) -> Value {
+        self.import_as("manager", cinema, kind, file).await
+    }
+
+    async fn import_as(&self, role: &str, cinema: CinemaId, kind: &str, file: &str) -> Value {
         let region = &self.office.region;
-        let token = format!("Bearer {}", region.token(UserId::new(), "manager", "eu"));
+        let token = format!("Bearer {}", region.token(UserId::new(), role, "eu"));
         let path = format!("/v1/cinemas/{cinema}/imports/{kind}");
         let answer = region.send_text("POST", &path, &[("authorization", &token)], Some(file.into())).await;
         assert_eq!(answer.status, 200, "{}", answer.body);
         answer.body
     }
 
-    async fn import(&self, kind: &str, file: &str) -> Value {
+    pub(super) async fn import(&self, kind: &str, file: &str) -> Value {
         self.import_into(self.cinema, kind, file).await
     }
 
-    async fn count(&self, from: &str) -> i64 {
+    pub(super) async fn count(&self, from: &str) -> i64 {
         let select = format!("SELECT count(*) FROM {from}");
         self.office.region.app.pool.get().await.unwrap().query_one(&select, &[]).await.unwrap().get(0)
     }
 
-    async fn wait_for_shows(&self, count: i64) {
+    pub(super) async fn wait_for_shows(&self, count: i64) {
         let own = format!("shows WHERE cinema_id = '{}'", self.cinema.0);
         wait_until("the shows are listed", async || self.count(&own).await == count).await;
     }
 
-    async fn show(&self, report: &Value, row: usize) -> Value {
+    pub(super) async fn show(&self, report: &Value, row: usize) -> Value {
         self.office
             .region
             .get(&format!("/v1/shows/{}", report["rows"][row]["id"].as_str().unwrap()))
@@ -87,7 +120,7 @@ impl House {
             .body
     }
 
-    async fn look_up(&self, caller: &Caller<'_>, code: &str) -> Answer {
+    pub(super) async fn look_up(&self, caller: &Caller<'_>, code: &str) -> Answer {
         caller
             .send("POST", "/v1/gift-codes/lookup", "k", json!({"cinema_id": self.cinema, "code": code}))
             .await
