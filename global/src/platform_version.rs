@@ -13,10 +13,15 @@ pub async fn record(db: &impl GenericClient, version: u32) -> Result<()> {
     Ok(())
 }
 
+/// Whether a region has reported this version.
+pub async fn is_reached(db: &impl GenericClient, version: u32) -> Result<bool> {
+    let reported: i64 = db::one(db, "SELECT version FROM platform_version", &[]).await?.get(0);
+    Ok(reported >= i64::from(version))
+}
+
 /// 409 unless a region has reported this version.
 pub async fn require(db: &impl GenericClient, version: u32) -> Result<()> {
-    let reported: i64 = db::one(db, "SELECT version FROM platform_version", &[]).await?.get(0);
-    if reported >= i64::from(version) {
+    if is_reached(db, version).await? {
         return Ok(());
     }
     let detail = format!("this needs platform version {version}, which no region has reported yet");

@@ -50,5 +50,6 @@ pub async fn seed(app: &App) -> anyhow::Result<()> {
     app.keys.reload(&app.pool).await?;
     store::fill_search_keys(&app.db().await?).await?;
     login_keys::fill(&app.db().await?).await?;
+    crate::mail::tickets::seal_waiting(app, &app.db().await?).await?;
     Ok(first_admin::bootstrap(app).await?)
 }

@@ -9,7 +9,7 @@ use crate::accounts::{self, guests, sessions};
 use crate::app::App;
 use crate::companies::invitations;
 use crate::feed;
-use crate::mail::{outbox, tokens};
+use crate::mail::{outbox, tickets, tokens};
 use crate::sms::codes;
 use crate::{message_limits, person_keys, throttle};
 
@@ -30,6 +30,7 @@ async fn round(app: &App) -> anyhow::Result<()> {
     crate::events::purge(&db).await?;
     accounts::store::fill_search_keys(&db).await?;
     accounts::login_keys::fill(&db).await?;
+    tickets::seal_waiting(app, &db).await?;
     if revocations + sessions + mails + attempts + invitations > 0 {
         tracing::debug!(revocations, sessions, mails, attempts, invitations, "deleted expired rows");
     }

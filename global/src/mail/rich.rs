@@ -50,8 +50,9 @@ pub async fn message(
     (from, to): (Mailbox, String),
     letter: Letter,
 ) -> Result<std::result::Result<Message, SendError>> {
-    let enclosure: Enclosure =
-        claimed.tickets.as_deref().and_then(|json| serde_json::from_str(json).ok()).unwrap_or_default();
+    let Some(enclosure) = tickets::open(app, claimed.id, claimed.tickets.as_deref()) else {
+        return Ok(Err(SendError::Temporary("cannot decrypt its tickets".into())));
+    };
     let country = enclosure.order.as_ref().map_or("", |order| &order.country);
     let mail = Mail {
         id: claimed.id,

@@ -19,6 +19,7 @@ use crate::fault::Result;
 use crate::mail::outbox::{self, Channel, NoticeRow};
 use crate::mail::{studio, tickets};
 use crate::metrics::METRICS;
+use crate::platform_version;
 
 const MAX_NOTICES: usize = 1_000;
 
@@ -114,6 +115,7 @@ impl Server {
         let (deferred, recent): (Vec<_>, Vec<_>) =
             recent.into_iter().partition(|notice| notice.user().is_some_and(|user| awaited.contains(&user)));
         let recipients = store::notice_recipients(&db, &users).await?;
+        let seals = platform_version::is_reached(&db, tickets::SEALED_SINCE_VERSION).await?;
         let mut rows = Vec::new();
         for notice in &recent {
             let (address, wants_messages, language) = match &notice.recipient {
@@ -129,6 +131,9 @@ impl Server {
             let free_order_by = notice.notice.free_order_by.parse().ok();
             if self.mail_enabled {
                 let text = texts::mail(texts_of_language, notice, &self.app.config.mail.link_url);
+                let stored = |json: String| {
+                    if seals { tickets::seal(&self.app, notice.mail_id(), &json) } else { json }
+                };
                 rows.push(NoticeRow {
                     id: notice.mail_id(),
                     // An offer has a deadline, so it must not wait for the tickets of an on-sale.
@@ -140,7 +145,7 @@ impl Server {
                     text,
                     reservation: notice.reservation,
                     free_order_by,
-                    tickets: notice.enclosure(texts_of_language),
+                    tickets: notice.enclosure(texts_of_language).map(stored),
                 });
             }
             if self.sms_enabled && wants_messages {

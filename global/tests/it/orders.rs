@@ -177,6 +177,36 @@ async fn a_customer_without_an_account_gets_the_tickets_as_attachments() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn ticket_codes_wait_encrypted_once_the_upgrade_has_finished() {
+    const CODE: &str = "ADMIT-ONE";
+    let mut stage = stage(into_folder).await;
+    stage.sql("ALTER TABLE mail_outbox ALTER due_at SET DEFAULT 'infinity'").await;
+    let readable = format!("SELECT FROM mail_outbox m WHERE m::text LIKE '%{CODE}%'");
+    for version in [3, 4] {
+        crate::companies::announce(&stage.service, version, &[]).await;
+        let order =
+            json!({"reference": "GUEST234", "starts_at_local": "2027-03-01T20:15:00+01:00"}).to_string();
+        let ticket = Some(Ticket { order, code: CODE.into(), ..Ticket::default() });
+        let (address, details) =
+            ("guest@marquee.example".into(), Some(Details { ticket, ..Details::default() }));
+        stage
+            .send_notices("eu", &[Notice { address, details, ..notice("", "order_confirmed", "GUEST234") }])
+            .await;
+        assert_eq!(stage.sql(&readable).await.len(), 1, "only the mail that release 3 may have to send");
+    }
+    let config = stage.service.config.clone();
+    stage.service.stop().await;
+    stage.service = Service::start(config).await;
+    assert!(stage.sql(&readable).await.is_empty());
+
+    stage.sql("UPDATE mail_outbox SET due_at = now()").await;
+    stage.idle().await;
+    let image = papers::picture::code_png(&common::qr::modules(CODE).unwrap()).unwrap();
+    let whole = mails(stage.folder.path()).concat().replace('\n', "");
+    assert_eq!(whole.matches(&data_encoding::BASE64.encode(&image)).count(), 2);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn after_an_smtp_outage_each_mail_arrives_except_those_to_deleted_accounts() {
     let Some(python) = Smtp::python() else { return };
     let port = common::loopback::unused_address().unwrap().port();
