@@ -103,7 +103,7 @@ async fn answer(app: &App, info: RequestInfo<'_>, mut request: Request) -> Resul
         // Boxed, so that the future of every other request stays small.
         return Box::pin(fanout::search::reservations(app, &info, request)).await;
     }
-    if info.pattern == fanout::own_data::PATH && request.method() == Method::GET {
+    if fanout::own_data::is_download(request.method(), info.pattern) {
         return Box::pin(fanout::own_data::download(app, info, request)).await;
     }
     let near = route.map_or(Near::Nothing, |route| route.near);

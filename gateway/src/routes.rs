@@ -236,6 +236,8 @@ const TABLE: &[Route] = &[
     any("/v1/me/data", Global).reads(Report),
     any("/v1/me/data/orders", Region).reads(Report),
     any("/v1/me/{*rest}", Global),
+    any("/v1/people/export", Global),
+    any("/v1/people/erase", Global),
     any("/v1/users", Global).reads(Report),
     any("/v1/users/{id}", Global),
     any("/v1/users/{id}/{*rest}", Global),

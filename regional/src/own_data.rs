@@ -3,15 +3,13 @@
 //! Invariant: a page is complete, or an error. It also has the region's copies of other regions' shows, so a show that
 //! moves during a download is not missed.
 
-use std::collections::BTreeSet;
-
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use common::authz::{Authorized, Permission};
 use common::http::{Json, Page, Paging, Query};
 use common::routes;
 use common::{Problem, ReservationId};
-use http::header;
+use http::{HeaderMap, header};
 use serde::Serialize;
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
@@ -62,28 +60,34 @@ struct OwnOrder {
 async fn orders(
     State(app): State<App>,
     authorized: Authorized,
+    headers: HeaderMap,
     Query(paging): Query<Paging>,
 ) -> Result<Response, Problem> {
     if authorized.is_device() || authorized.only_order().is_some() {
         return Err(Problem::forbidden());
     }
     let caller = authorized.actor()?;
-    let people: Vec<Uuid> =
-        authorized.guests().iter().map(|guest| guest.0).chain([caller.user().0]).collect();
+    let own = || authorized.guests().iter().copied().chain([caller.user()]).collect();
+    let accounts = app.contacts.granted(&authorized, &headers)?.unwrap_or_else(own);
+    let people: Vec<Uuid> = accounts.iter().map(|account| account.0).collect();
     let (Page { items: mut found, next_cursor }, payments) = stored(&app, &people, &paging).await?;
     // Without a key, the contacts would be left out.
-    for person in found.iter().filter_map(|order| order.customer_id).collect::<BTreeSet<_>>() {
-        app.contacts.person_key(caller, person).await?;
-    }
+    let customers = found.iter().filter_map(|order| order.customer_id).collect();
+    app.contacts.require_keys(caller, customers).await?;
     app.contacts.decrypt_all(&authorized, &mut found).await;
     let mut items = Vec::new();
     for reservation in found {
         let mut gift_card = None;
         if reservation.gift_card.is_some() {
-            gift_card = gift_orders::view(&app, &authorized, reservation.id).await?;
+            gift_card =
+                gift_orders::view_as(&app, &authorized, reservation.customer_id, reservation.id).await?;
         }
         if let Some(card) = &mut gift_card {
             card.qr_svg = None;
+            // A code is money, so only its buyer's own session gets it.
+            if !authorized.is(reservation.customer_id) {
+                card.code = None;
+            }
         }
         let payments =
             payments.iter().filter(|paid| reservation.payments.contains(&paid.id)).cloned().collect();

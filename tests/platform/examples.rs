@@ -334,8 +334,13 @@ async fn manage_team(examples: &mut Examples, world: &World, admin: &Client) {
     let anonymous = world.gateway(REGION);
     examples.send(&owner.client, "create_invitation", &company, &[]).await;
     let token = token_mailed_to(world, "kim@example.org", "invitation").await;
-    for name in ["read_invitation", "sign_up_by_invitation"] {
-        examples.send(&anonymous, name, "", &[("token", &token)]).await;
+    examples.send(&anonymous, "read_invitation", "", &[("token", &token)]).await;
+    let kim = examples.send(&anonymous, "sign_up_by_invitation", "", &[("token", &token)]).await;
+    let password = [("current_password", owner.password.as_str())];
+    let open =
+        examples.send(&owner.client, "create_invitation", &company, &[("email", "lee@example.org")]).await;
+    for (name, object) in [("remove_team_member", kim), ("resend_invitation", open)] {
+        examples.send(&owner.client, name, &format!("{company}/{}", text(&object, "id")), &password).await;
     }
     let email = text(&person.client.get("/v1/me").await.ok(200), "email");
     examples.send(&owner.client, "create_invitation", &company, &[("email", &email)]).await;
@@ -345,9 +350,9 @@ async fn manage_team(examples: &mut Examples, world: &World, admin: &Client) {
     examples.send(&owner.client, "set_team_roles", &ids, &[]).await;
     person.client = world.sign_in(REGION, &person.username, &person.password).await;
     set_up_second_factor(examples, &person).await;
-    examples
-        .send(&owner.client, "reset_team_second_factor", &ids, &[("current_password", &owner.password)])
-        .await;
+    examples.send(&owner.client, "reset_team_second_factor", &ids, &password).await;
+    let member = world.sign_in(REGION, &person.username, &person.password).await;
+    examples.send(&member, "leave_team", &company, &[("current_password", &person.password)]).await;
 }
 
 /// Returns the response with the recovery codes.
@@ -376,6 +381,10 @@ async fn administer(examples: &mut Examples, world: &World, admin: &Client, show
     examples.send(admin, "set_user_roles", &world.customer(REGION).await.id, &[]).await;
     // It needs a recent sign-in.
     examples.send(&world.staff("admin", None).await, "create_api_key", "", &[]).await;
+    let recent = world.staff("admin", None).await;
+    for name in ["export_person", "erase_person"] {
+        examples.send(&recent, name, "", &[]).await;
+    }
     for name in ["remove_policy", "add_policy", "cancel_show", "move_show"] {
         examples.send(admin, name, show, &[]).await;
     }

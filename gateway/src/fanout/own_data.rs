@@ -1,4 +1,4 @@
-//! `GET /v1/me/data`: the document of `global`, with the lists of all regions filled in.
+//! `GET /v1/me/data` and `POST /v1/people/export`: the document of `global`, with the lists of all regions filled in.
 //!
 //! Invariant: unlike a list, the download fails if a region is missing. A saved file could not show the gap.
 
@@ -8,9 +8,9 @@ use std::time::Duration;
 use axum::extract::Request;
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
-use common::Problem;
+use common::{Problem, data_grant};
 use futures::future::join_all;
-use http::{HeaderMap, Method, StatusCode, header};
+use http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use jiff::Timestamp;
 use serde_json::{Map, Value};
 use tokio::time::Instant;
@@ -22,7 +22,6 @@ use crate::proxy::{RequestInfo, forward};
 use crate::routes::Lane;
 use crate::upstream::OutgoingRequest;
 
-pub const PATH: &str = "/v1/me/data";
 /// Of one list in one region, with 100 items each.
 const MAX_PAGES: usize = 50;
 
@@ -47,9 +46,16 @@ struct Page {
     truncated: bool,
 }
 
+pub fn is_download(method: &Method, pattern: &str) -> bool {
+    matches!((method.as_str(), pattern), ("GET", "/v1/me/data") | ("POST", "/v1/people/export"))
+}
+
 pub async fn download(app: &App, info: RequestInfo<'_>, mut request: Request) -> Result<Response, Problem> {
-    let headers =
+    let mut headers =
         headers_for_regions(request.headers().clone(), &info.caller, &info.context.id, &info.context.trace);
+    for name in [header::CONTENT_LENGTH, header::CONTENT_TYPE, data_grant::HEADER] {
+        headers.remove(name);
+    }
     request.headers_mut().remove(header::ACCEPT_ENCODING);
     let of_global = forward(app, info, request).await?;
     if of_global.status() != StatusCode::OK {
@@ -58,8 +64,21 @@ pub async fn download(app: &App, info: RequestInfo<'_>, mut request: Request) ->
     let body =
         axum::body::to_bytes(of_global.into_body(), MAX_PAGE_BYTES).await.map_err(Problem::internal)?;
     let mut document: Map<String, Value> = serde_json::from_slice(&body).map_err(Problem::internal)?;
+    let parts = match document.remove("grants") {
+        Some(Value::Array(grants)) => {
+            grants.iter().map(|grant| with_grant(&headers, grant)).collect::<Result<_, _>>()?
+        }
+        _ => vec![headers],
+    };
     for list in &LISTS {
-        document.insert(list.field.into(), of_all_regions(app, list, &headers).await?.into());
+        let mut items = Vec::new();
+        for headers in &parts {
+            items.extend(of_all_regions(app, list, headers).await?);
+            if parts.len() > 1 && items.len() > MAX_PAGES * 100 {
+                return Err(too_much(list));
+            }
+        }
+        document.insert(list.field.into(), items.into());
     }
     let head = [
         (header::CONTENT_TYPE, "application/json"),
@@ -69,6 +88,18 @@ pub async fn download(app: &App, info: RequestInfo<'_>, mut request: Request) ->
     Ok((head, serde_json::to_vec_pretty(&document).map_err(Problem::internal)?).into_response())
 }
 
+fn with_grant(headers: &HeaderMap, grant: &Value) -> Result<HeaderMap, Problem> {
+    let grant = HeaderValue::from_str(grant.as_str().unwrap_or_default()).map_err(Problem::internal)?;
+    let mut headers = headers.clone();
+    headers.insert(data_grant::HEADER, grant);
+    Ok(headers)
+}
+
+fn too_much(list: &List) -> Problem {
+    let detail = format!("there is too much for one file; read {} in pages", list.path);
+    Problem::wrong_state("too-much-data", detail)
+}
+
 async fn of_all_regions(app: &App, list: &List, headers: &HeaderMap) -> Result<Vec<Value>, Problem> {
     let regions = selling_regions(app);
     let answers = join_all(regions.iter().map(|region| of_region(app, region, list.path, headers))).await;
@@ -76,10 +107,7 @@ async fn of_all_regions(app: &App, list: &List, headers: &HeaderMap) -> Result<V
     for (region, answer) in regions.iter().zip(answers) {
         match answer {
             Ok(Some(items)) => copies.extend(items),
-            Ok(None) => {
-                let detail = format!("there is too much for one file; read {} in pages", list.path);
-                return Err(Problem::wrong_state("too-much-data", detail));
-            }
+            Ok(None) => return Err(too_much(list)),
             Err(why) => {
                 let why = format!("{why:#}");
                 tracing::warn!(target_region = %region.name, why, "a region did not answer for a download");

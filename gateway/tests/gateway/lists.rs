@@ -375,6 +375,28 @@ async fn swagger_ui_shows_the_document() {
 }
 
 #[tokio::test]
+async fn the_export_of_a_person_has_the_orders_of_each_grant_and_never_the_callers_own() {
+    let eu = FakeService::start(|request, _| {
+        let grant = request.headers.get(common::data_grant::HEADER).map(|grant| grant.to_str().unwrap());
+        support::json(200, &json!({"items": [grant]}))
+    })
+    .await;
+    for grants in [json!(["first", "second"]), json!([])] {
+        let document = json!({ "grants": grants });
+        let global = FakeService::start(move |_, _| support::json(200, &document)).await;
+        let mut config = config(&[("eu", eu.url())]).await;
+        config.global_url = global.url();
+        let gateway = TestGateway::start(config).await;
+        let request = gateway.post("/v1/people/export").bearer_auth("t");
+        let response = request.json(&json!({"email": "ann@example.org"})).send().await.unwrap();
+        assert_eq!(
+            response.json::<Value>().await.unwrap(),
+            json!({"orders": grants, "waiting_list_entries": grants})
+        );
+    }
+}
+
+#[tokio::test]
 async fn the_download_of_own_data_has_all_pages_of_all_regions_or_fails() {
     let order = |id: &str| json!({"reservation": {"id": id}});
     let region = |own: &'static str| {

@@ -85,6 +85,12 @@ pub async fn sign_up(State(app): State<App>, client: Client, Json(body): Json<Si
     Ok((StatusCode::CREATED, [(header::LOCATION, "/v1/me")], Json(account.user)).into_response())
 }
 
+/// For an account whose owner has chosen none.
+pub fn random_username(prefix: &str) -> String {
+    let random: [u8; 10] = rand::random();
+    format!("{prefix}{}", data_encoding::BASE32_NOPAD.encode(&random).to_lowercase())
+}
+
 /// 409 when another account has the email address or the username.
 pub fn taken(fault: &Fault) -> Option<Problem> {
     match fault.unique_index()? {

@@ -1,7 +1,7 @@
 //! `/v1/me/consents`: which companies may send news to an account or a guest.
 //!
 //! Each guest session is an account of its own, and anyone can type any address. So whoever has verified an address also
-//! sees and withdraws the consents of all guests with it.
+//! sees and withdraws the consents of the whole person.
 
 use axum::extract::State;
 use common::authz::Authorized;
@@ -12,7 +12,9 @@ use deadpool_postgres::GenericClient;
 use http::StatusCode;
 use jiff::Timestamp;
 use serde::Serialize;
+use uuid::Uuid;
 
+use super::people::Person;
 use super::{no_account, store};
 use crate::app::App;
 use crate::fault::Result;
@@ -20,12 +22,6 @@ use crate::{db, platform_version};
 
 /// An earlier release would not erase them.
 const SINCE_VERSION: u32 = 3;
-
-/// The consents of the person $1.
-const OWN: &str = "user_id IN (
-    SELECT $1::uuid UNION ALL
-    SELECT other.id FROM users me JOIN users other ON lower(other.email) = lower(me.email)
-     WHERE me.id = $1 AND me.email_verified AND other.guest)";
 
 #[derive(Serialize, utoipa::ToSchema)]
 pub struct Consent {
@@ -43,31 +39,37 @@ pub struct Consents {
     items: Vec<Consent>,
 }
 
-pub async fn of(db: &impl GenericClient, user: UserId) -> Result<Vec<Consent>> {
-    let sql = format!(
-        "SELECT DISTINCT ON (c.id) c.id, coalesce(s.name, c.name), given_at, withdrawn_at
-           FROM consents JOIN companies c ON c.id = consents.company_id LEFT JOIN shops s ON s.company_id = c.id
-          WHERE {OWN} ORDER BY c.id, withdrawn_at DESC NULLS FIRST, given_at"
-    );
+/// The accounts whose consents are those of `user`.
+pub async fn givers(app: &App, db: &impl GenericClient, user: UserId) -> Result<Vec<UserId>> {
+    let mut givers = vec![user];
+    let verified = store::find(db, user).await?.filter(|account| account.user.email_verified);
+    if let Some(address) = verified.and_then(|account| account.user.email) {
+        givers.extend(Person::find(app, db, address).await?.subscribers());
+    }
+    Ok(givers)
+}
+
+pub async fn of(db: &impl GenericClient, givers: &[UserId]) -> Result<Vec<Consent>> {
+    let ids: Vec<Uuid> = givers.iter().map(|giver| giver.0).collect();
+    let sql = "SELECT DISTINCT ON (c.id) c.id, coalesce(s.name, c.name), given_at, withdrawn_at
+               FROM consents JOIN companies c ON c.id = consents.company_id LEFT JOIN shops s ON s.company_id = c.id
+               WHERE user_id = ANY ($1) ORDER BY c.id, withdrawn_at DESC NULLS FIRST, given_at";
     let consent = |row: &tokio_postgres::Row| Consent {
         company_id: CompanyId(row.get(0)),
         company_name: row.get(1),
         given_at: row.get(2),
         withdrawn_at: row.get(3),
     };
-    Ok(db::rows(db, &sql, &[&user.0]).await?.iter().map(consent).collect())
-}
-
-/// For a person who deletes their account, while it still has its address.
-pub async fn erase(db: &impl GenericClient, user: UserId) -> Result<()> {
-    db::run(db, &format!("DELETE FROM consents WHERE {OWN}"), &[&user.0]).await.map(drop)
+    Ok(db::rows(db, sql, &[&ids]).await?.iter().map(consent).collect())
 }
 
 /// List the caller's consents to news, also withdrawn ones.
 #[utoipa::path(get, path = "/v1/me/consents", tag = "accounts", operation_id = "list_consents",
     responses((status = 200, description = "The consents", body = Consents)))]
 pub async fn list(State(app): State<App>, authorized: Authorized) -> Result<Json<Consents>> {
-    Ok(Json(Consents { items: of(&app.db().await?, authorized.actor()?.user()).await? }))
+    let db = app.db().await?;
+    let givers = givers(&app, &db, authorized.actor()?.user()).await?;
+    Ok(Json(Consents { items: of(&db, &givers).await? }))
 }
 
 /// Consent to news from a company. A repetition keeps the time of the consent.
@@ -108,9 +110,11 @@ pub async fn withdraw(
     authorized: Authorized,
     Path(company): Path<CompanyId>,
 ) -> Result<StatusCode> {
-    let sql = format!(
-        "UPDATE consents SET withdrawn_at = now() WHERE {OWN} AND company_id = $2 AND withdrawn_at IS NULL"
-    );
-    db::run(&app.db().await?, &sql, &[&authorized.actor()?.user().0, &company.0]).await?;
+    let db = app.db().await?;
+    let ids: Vec<Uuid> =
+        givers(&app, &db, authorized.actor()?.user()).await?.iter().map(|giver| giver.0).collect();
+    let sql = "UPDATE consents SET withdrawn_at = now()
+               WHERE user_id = ANY ($1) AND company_id = $2 AND withdrawn_at IS NULL";
+    db::run(&db, sql, &[&ids, &company.0]).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -10,7 +10,8 @@ use http::StatusCode;
 use serde::Deserialize;
 use serde_json::json;
 
-use super::{User, auth, commit_rights_change, confirm, guests, no_account, rules, store, token};
+use super::people::erasure;
+use super::{User, auth, confirm, guests, no_account, rules, store, token};
 use crate::app::App;
 use crate::audit;
 use crate::client::Client;
@@ -19,7 +20,6 @@ use crate::feed;
 use crate::mail::outbox::{self, Kind};
 use crate::message_limits::{self, Channel};
 use crate::patch::present;
-use crate::policy::store::{has_admin, load};
 use crate::sms::codes;
 
 /// The caller's own account.
@@ -132,6 +132,10 @@ pub async fn update(
 
     let mut db = app.db().await?;
     let tx = db.transaction().await?;
+    let is_correction = new_email && account.user.guest;
+    if is_correction {
+        feed::store::lock(&tx).await?;
+    }
     let before = store::find_for_update(&tx, id).await?.filter(|a| !a.deleted).ok_or_else(no_account)?.user;
     conditions.require_version(before.version)?;
     if names_contact && (&before.email, &before.phone) != (&account.user.email, &account.user.phone) {
@@ -213,7 +217,16 @@ pub async fn update(
             outbox::enqueue(&tx, Kind::AddressChanged, Some(id), old).await?;
         }
     }
+    let position = if is_correction {
+        Some(crate::customers::correction::record(&app, &tx, id, authorized.actor()?.claims.sid).await?)
+    } else {
+        None
+    };
     tx.commit().await?;
+    drop(db);
+    if let Some(position) = position {
+        app.feed.publish(position).await;
+    }
     app.mail_sender.wake();
     app.sms_sender.wake();
     Ok(with_etag(StatusCode::OK, after.version, &after))
@@ -238,6 +251,9 @@ impl<S: Send + Sync> FromRequest<S> for DeleteMe {
 }
 
 /// Delete the caller's own account: erases personal data, keeps accounting records, and ends all sessions.
+///
+/// If the account has verified its address, or a link in a mail opened the guest's session, all guests with that address
+/// are erased too.
 #[utoipa::path(delete, path = "/v1/me", tag = "accounts", operation_id = "delete_me",
     request_body = Option<DeleteMe>,
     responses(
@@ -265,23 +281,9 @@ pub async fn delete(
     let mut db = app.db().await?;
     let tx = db.transaction().await?;
     feed::store::lock(&tx).await?;
-    let policy = load(&tx).await?.compile(0).await?;
-    let had_admin = has_admin(&tx, &policy).await?;
     let account = store::find_for_update(&tx, id).await?.filter(|a| !a.deleted).ok_or_else(no_account)?;
-    // Mails to a guest's address may belong to another account.
-    let own_address = account.user.email.as_deref().filter(|_| !account.user.guest);
-    outbox::delete_user(&tx, id, own_address).await?;
-    super::consents::erase(&tx, id).await?;
-    let token_version = store::erase(&tx, id).await?;
-    let entry = audit::Entry {
-        actor: Some(id),
-        action: "user.delete",
-        target: id.to_string(),
-        before: None,
-        after: None,
-        address: &client.address,
-    };
-    let position = commit_rights_change(&app, tx, &policy, had_admin, id, token_version, entry).await?;
+    let position = erasure::erase_own(&app, &tx, &account.user, claims.sid, &client).await?;
+    tx.commit().await?;
     drop(db);
     app.feed.publish(position).await;
     Ok(StatusCode::NO_CONTENT)

@@ -1,5 +1,6 @@
 //! Accounts, their roles and their sessions.
 
+pub mod address_claims;
 pub mod api_keys;
 pub mod auth;
 pub mod confirm;
@@ -14,6 +15,7 @@ pub mod login_keys;
 pub mod me;
 pub mod own_data;
 pub mod password;
+pub mod people;
 pub mod phone;
 pub mod problems;
 pub mod recover;
@@ -84,12 +86,16 @@ impl User {
         self.roles.iter().filter(|grant| !self.suspended_roles.contains(grant)).cloned().collect()
     }
 
+    pub fn is_staff(&self) -> bool {
+        self.roles.iter().any(|grant| grant.role != auth::DEFAULT_ROLE)
+    }
+
     pub fn is_member_of(&self, company: CompanyId) -> bool {
         self.roles.iter().any(|grant| grant.company_id == Some(company))
     }
 }
 
-/// Commits a change that can take admin rights from `user`: disabling or deleting the account, or replacing its
+/// Commits a change that can take admin rights from `user`: disabling the account, or replacing its
 /// roles. Revokes the access tokens below `token_version` and writes the audit line in the same transaction.
 /// Returns the feed position, to be published once the connection is back in the pool.
 ///

@@ -19,7 +19,7 @@ pub const CODES: &[ProblemCode] = &[
         "email-taken",
         &[409],
         "Another account uses this email address.",
-        "Sign in to that account, or use another address.",
+        "Sign in to that account. If the address is yours and the account is not, reset the password.",
     ),
     ProblemCode::new(
         "guest-not-known-yet",
@@ -90,9 +90,16 @@ pub const CODES: &[ProblemCode] = &[
     ProblemCode::new(
         "password-required",
         &[403],
-        "Changing the email address, phone number or second factor and deleting the account require the password, \
+        "Changing the email address, phone number or second factor, deleting the account, creating an API key, \
+         and making or removing an owner require the password, \
          unless the session has started within the last five minutes on the same network.",
         "Send `current_password`, or sign in again and repeat the request.",
+    ),
+    ProblemCode::new(
+        "person-is-staff",
+        &[409],
+        "The account with this address has a role other than `customer`.",
+        "Remove its roles, and erase the person then.",
     ),
     ProblemCode::new(
         "second-factor-exists",

@@ -12,7 +12,7 @@ use serde::Deserialize;
 use serde_json::json;
 
 use super::email::bad_token;
-use super::{rules, sessions, store, token};
+use super::{address_claims, rules, second_factor, sessions, store, token};
 use crate::app::App;
 use crate::audit;
 use crate::client::Client;
@@ -69,6 +69,9 @@ pub struct ResetPassword {
 ///
 /// The token is valid once and for 30 minutes. A rejected password does not use it up. A phone number that was added
 /// before the email address was verified is removed.
+///
+/// If an account with a second factor has changed to this address without verifying it, that account loses the address,
+/// and the password is that of a new account.
 #[utoipa::path(post, path = "/v1/auth/password/reset", tag = "auth", operation_id = "reset_password",
     request_body = ResetPassword,
     responses(
@@ -94,6 +97,19 @@ pub async fn reset(
     feed::store::lock(&tx).await?;
     let present = store::find_for_update(&tx, user).await?.filter(|a| !a.deleted).ok_or_else(bad_token)?;
     tokens::spend(&tx, &body.token, Purpose::Reset).await?.ok_or_else(bad_token)?;
+    if let Some(address) = &present.user.email
+        && address_claims::yields_to_reset(&tx, &present.user).await?
+    {
+        address_claims::hand_over(&tx, &client, address, &hash).await?;
+        app.throttle.reset(&tx, address, &client.address).await?;
+        tx.commit().await?;
+        return Ok(StatusCode::NO_CONTENT);
+    }
+    // The factor guards no role any more, and whoever set it up never proved the address.
+    if present.user.second_factor && !present.user.email_verified && !present.user.is_staff() {
+        second_factor::delete(&tx, user).await?;
+        audit::write_about(&tx, &client, Some(user), "user.second_factor_disable", user).await?;
+    }
     store::set_password(&tx, user, &hash).await?;
     // The token was mailed to this address, so the reset also proves the address.
     store::set_verified(&tx, user).await?;

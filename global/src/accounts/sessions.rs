@@ -99,7 +99,8 @@ pub async fn find_just_refreshed(
     db: &impl GenericClient,
     new: &RefreshToken,
 ) -> Result<Option<(SessionId, UserId)>> {
-    let sql = "SELECT id, user_id FROM sessions WHERE refresh_hash = $1 AND ended_at IS NULL
+    let sql =
+        "SELECT id, user_id FROM sessions WHERE refresh_hash = $1 AND ended_at IS NULL AND expires_at > now()
                AND last_seen_at > now() - make_interval(secs => $2)";
     let row = db::row(db, sql, &[&new.hash(), &REPEAT_SECS]).await?;
     Ok(row.map(|row| (SessionId(row.get(0)), UserId(row.get(1)))))
@@ -122,16 +123,23 @@ pub async fn end(db: &impl GenericClient, user: UserId, session: SessionId) -> R
     Ok(db::run(db, sql, &[&session.0, &user.0]).await? > 0)
 }
 
-/// Ends all sessions of this user except one; returns the ended sessions.
+/// Ends all sessions of this user except one, and its PINs; returns the ended sessions. Needs the feed's lock.
 pub async fn end_all(
     db: &impl GenericClient,
     user: UserId,
     except: Option<SessionId>,
 ) -> Result<Vec<SessionId>> {
+    crate::customers::cashiers::end_pins(db, user).await?;
     let sql = "UPDATE sessions SET ended_at = now()
                WHERE user_id = $1 AND ended_at IS NULL AND ($2::uuid IS NULL OR id <> $2) RETURNING id";
     let rows = db::rows(db, sql, &[&user.0, &except.map(|s| s.0)]).await?;
     Ok(rows.iter().map(|row| SessionId(row.get(0))).collect())
+}
+
+pub async fn extend(db: &impl GenericClient, session: SessionId, expires_at: Timestamp) -> Result<()> {
+    db::run(db, "UPDATE sessions SET expires_at = $2 WHERE id = $1", &[&session.0, &expires_at])
+        .await
+        .map(drop)
 }
 
 /// Makes a new session open this order only.
@@ -282,6 +290,8 @@ pub async fn delete(
 }
 
 /// End all of the caller's own sessions, including the current one.
+///
+/// This also ends the caller's PINs, and so the sessions at tills.
 #[utoipa::path(delete, path = "/v1/auth/sessions", tag = "auth", operation_id = "end_all_sessions",
     responses((status = 204, description = "All sessions have ended; their tokens are invalid")))]
 pub async fn delete_all(

@@ -415,21 +415,21 @@ pub async fn set_roles(db: &impl GenericClient, id: UserId, roles: &[RoleGrant])
 }
 
 /// Erases the personal data, and with the salt the key that decrypts personal data stored elsewhere. The row
-/// stays for accounting. Returns the new token version.
-pub async fn erase(db: &impl GenericClient, id: UserId) -> Result<i64> {
-    db::run(db, "DELETE FROM user_roles WHERE user_id = $1", &[&id.0]).await?;
+/// stays for accounting. Returns each account with its new token version.
+pub async fn erase(db: &impl GenericClient, users: &[UserId]) -> Result<Vec<(UserId, i64)>> {
+    let ids: Vec<Uuid> = users.iter().map(|user| user.0).collect();
     let sql =
         "UPDATE users SET email = NULL, username = NULL, name = '', password_hash = NULL, region = NULL,
                                 phone = NULL, phone_verified = false, sms = false,
                                 phone_verified_by_owner = false, language = NULL, search_key = NULL,
                                 email_verified = false, person_salt = NULL, person_mask = NULL, deleted_at = now(),
                                 token_version = token_version + 1, version = version + 1
-               WHERE id = $1 RETURNING token_version";
-    let version = db::one(db, sql, &[&id.0]).await?.get(0);
-    codes::delete(db, id).await?;
-    db::run(db, "DELETE FROM corrected_orders WHERE user_id = $1", &[&id.0]).await?;
-    db::run(db, "DELETE FROM consents WHERE user_id = $1", &[&id.0]).await?;
-    // Sessions contain devices and IP addresses.
-    db::run(db, "DELETE FROM sessions WHERE user_id = $1", &[&id.0]).await?;
-    Ok(version)
+               WHERE id = ANY ($1) AND deleted_at IS NULL RETURNING id, token_version";
+    let erased = db::rows(db, sql, &[&ids]).await?;
+    for table in
+        ["user_roles", "phone_codes", "corrected_orders", "consents", "sessions", "guests", "mail_tokens"]
+    {
+        db::run(db, &format!("DELETE FROM {table} WHERE user_id = ANY ($1)"), &[&ids]).await?;
+    }
+    Ok(erased.iter().map(|row| (UserId(row.get(0)), row.get(1))).collect())
 }

@@ -226,7 +226,7 @@ pub struct NoticeRow<'a> {
     pub reservation: Option<ReservationId>,
     /// The account that placed an order without a price, until the limits have counted the mail.
     pub free_order_by: Option<UserId>,
-    /// The JSON of a [`super::tickets::Enclosure`].
+    /// The JSON of a [`super::tickets::Enclosure`], which [`super::tickets::seal`] has encrypted.
     pub tickets: Option<String>,
 }
 
@@ -305,22 +305,24 @@ pub async fn backlog(db: &impl GenericClient, channels: &[Channel]) -> Result<(i
     Ok((row.get(0), row.get(1)))
 }
 
-/// Deletes the mails and tokens of an account that is being deleted.
-pub async fn delete_user(db: &impl GenericClient, user: UserId, address: Option<&str>) -> Result<()> {
-    // Requests for a password reset are stored with the address alone.
-    let waiting = "SELECT DISTINCT address FROM mail_outbox WHERE done_at IS NULL AND address IS NOT NULL";
-    let (waiting, key) = (db::rows(db, waiting, &[]).await?, address.map(login_keys::key));
-    let spellings: Vec<&str> = waiting
-        .iter()
-        .map(|row| row.get(0))
-        .filter(|other: &&str| Some(login_keys::key(other)) == key)
-        .collect();
+/// Deletes the mails of accounts that are being erased.
+pub async fn delete_of_users(db: &impl GenericClient, users: &[UserId]) -> Result<()> {
+    let ids: Vec<Uuid> = users.iter().map(|user| user.0).collect();
     let sql = "DELETE FROM mail_outbox WHERE id = ANY (ARRAY(
-                   SELECT id FROM mail_outbox WHERE user_id = $1 OR (done_at IS NULL AND address = ANY ($2))
+                   SELECT id FROM mail_outbox WHERE user_id = ANY ($1) ORDER BY id FOR UPDATE))";
+    db::run(db, sql, &[&ids]).await.map(drop)
+}
+
+/// Deletes the mails that wait for an address: those of one kind, or all.
+pub async fn delete_to(db: &impl GenericClient, address: &str, kind: Option<Kind>) -> Result<()> {
+    let waiting = "SELECT DISTINCT address FROM mail_outbox WHERE done_at IS NULL AND address IS NOT NULL";
+    let (waiting, key) = (db::rows(db, waiting, &[]).await?, login_keys::key(address));
+    let spellings: Vec<&str> =
+        waiting.iter().map(|row| row.get(0)).filter(|other: &&str| login_keys::key(other) == key).collect();
+    let sql = "DELETE FROM mail_outbox WHERE id = ANY (ARRAY(
+                   SELECT id FROM mail_outbox WHERE done_at IS NULL AND address = ANY ($1) AND kind = coalesce($2, kind)
                    ORDER BY id FOR UPDATE))";
-    db::run(db, sql, &[&user.0, &spellings]).await?;
-    db::run(db, "DELETE FROM mail_tokens WHERE user_id = $1", &[&user.0]).await?;
-    Ok(())
+    db::run(db, sql, &[&spellings, &kind.map(Kind::as_str)]).await.map(drop)
 }
 
 pub async fn purge(db: &impl GenericClient) -> Result<u64> {

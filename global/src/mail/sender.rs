@@ -19,8 +19,8 @@ use super::outbox::{self, Channel, Claimed, Kind, Outcome};
 use super::texts::{Text, compose};
 use super::transport::{Transport, message_about};
 use super::{rich, tokens};
-use crate::accounts::guests;
 use crate::accounts::store::{self, NoticeRecipient};
+use crate::accounts::{address_claims, guests};
 use crate::app::App;
 use crate::companies::invitations;
 use crate::fault::Result;
@@ -255,8 +255,10 @@ async fn write(
                 None => None,
             },
         };
-        let account = account.filter(|a| !a.deleted && !a.user.disabled);
-        let Some(user) = account.map(|a| a.user) else { return Ok(None) };
+        let Some(user) = account.filter(|a| !a.deleted).map(|a| a.user) else { return Ok(None) };
+        if user.disabled && !(kind == Kind::Reset && address_claims::yields_to_reset(&tx, &user).await?) {
+            return Ok(None);
+        }
         let same = user.email.as_ref().is_some_and(|own| own.to_lowercase() == address.to_lowercase());
         if !same || (kind == Kind::Verify && user.email_verified) {
             return Ok(None);
@@ -306,7 +308,8 @@ async fn write(
         }
     };
     // Deleted and disabled accounts have no address here and get no mail.
-    let Some(Text { subject, body }) = text.filter(|_| !address.is_empty()) else { return Ok(None) };
+    let has_address = !address.is_empty() && !address.ends_with(address_claims::NO_MAILBOX);
+    let Some(Text { subject, body }) = text.filter(|_| has_address) else { return Ok(None) };
     // The platform's link follows all names, which could imitate it.
     let start = claimed.reservation.map(|order| tickets_link(&app.config.mail.link_url, order));
     let link = start.and_then(|start| body.lines().rfind(|line| line.starts_with(&start)).map(str::to_owned));

@@ -36,7 +36,7 @@ pub const PERMISSIONS: &[(&str, &[&str])] = &[
     ("show", &["write", "block", "delay", "cancel", "move"]),
     ("team", &["read", "write"]),
     ("ticket", &["read"]),
-    ("user", &["read", "disable", "roles", "reset_second_factor"]),
+    ("user", &["read", "disable", "roles", "reset_second_factor", "export", "erase"]),
     ("voter", &["write"]),
     ("webhook", &["read", "write"]),
 ];

@@ -1,7 +1,11 @@
 //! Guests, tested through the running service: sessions without a password, links in mails about orders, and the change
 //! into an account. Also refreshes that are repeated because their answer was lost.
 
+mod address_claims;
+mod corrections;
 mod of_regions;
+mod people;
+mod proof;
 
 use common::config::Config as _;
 use common::proto::notices::notices_client::NoticesClient;
@@ -12,6 +16,7 @@ use migrations::Schema;
 use migrations::testing::TestPostgres;
 use serde_json::{Value, json};
 
+use crate::companies::{announce, new_company};
 use crate::support::mails::{mails, to};
 use crate::support::{Answer, PASSWORD, Service, config, eventually};
 
@@ -101,6 +106,37 @@ impl Stage {
 
     async fn open_link(&self, token: &str) -> Answer {
         self.service.post("/v1/auth/guest/open", "", json!({ "token": token })).await
+    }
+
+    /// The token of the first link to this page in a mail to this address.
+    async fn mailed_token(&self, email: &str, page: &str) -> String {
+        let (recipient, link) = (format!("To: {email}\n"), format!("/account/{page}?token="));
+        let token_in = |mail: &String| Some(mail.split_once(&link)?.1.lines().next()?.to_owned());
+        let find =
+            || mails(self.folder.path()).iter().filter(|mail| mail.contains(&recipient)).find_map(token_in);
+        eventually("a mail with a link", async || find().is_some()).await;
+        find().unwrap()
+    }
+
+    async fn verify(&self, email: &str) {
+        let token = self.mailed_token(email, "verify").await;
+        self.service.post("/v1/auth/email/verify", "", json!({ "token": token })).await.expect(204);
+    }
+
+    /// Invites the address to a new company. Returns the company and the token.
+    async fn invite(&self, email: &str) -> (String, String) {
+        let (s, root) = (&self.service, self.service.token("root").await);
+        announce(s, 4, &[]).await;
+        let (company, body) =
+            (new_company(s, &root).await, json!({"email": email, "roles": [{"role": "employee"}]}));
+        s.post(&format!("/v1/companies/{company}/invitations"), &root, body).await.expect(201);
+        (company, self.mailed_token(email, "invitation").await)
+    }
+
+    /// The access token of a new guest who has opened the link to the tickets.
+    async fn proven_guest(&self, email: &str) -> String {
+        let link = self.token_of_an_order_mail(&self.guest(email).await.1, email).await;
+        self.open_link(&link).await.expect(200).text("access_token")
     }
 
     /// Returns the guest's access token and id.

@@ -12,7 +12,7 @@ use common::authz::Permission;
 use common::routes;
 use utoipa_axum::router::OpenApiRouter;
 
-pub use self::view::{GiftOrderView, view};
+pub use self::view::{GiftOrderView, view_as};
 pub use self::work::reconcile;
 use crate::app::App;
 use crate::feature::Feature;

@@ -75,6 +75,20 @@ async fn only_the_buyer_of_a_paid_gift_order_gets_the_code_and_a_refund_ends_the
     );
     assert_eq!(employee.get("/v1/me/data/orders").await.body["items"], json!([]));
     assert_eq!(ann.for_one_order(id).get("/v1/me/data/orders").await.status, 403);
+    office.region.deliver_month_keys();
+    let mut grant = String::new();
+    let reader = office.region.changed_token(common::UserId::new(), "customer", "eu", |claims| {
+        grant = common::data_grant::seal(&office.region.months, claims, &[ann.account]).unwrap();
+    });
+    let stranger = office.region.changed_token(common::UserId::new(), "customer", "eu", |_| {});
+    let with_grant = async |token: &str| {
+        let bearer = format!("Bearer {token}");
+        let headers = [("authorization", bearer.as_str()), ("marquee-data-grant", grant.as_str())];
+        office.region.send("GET", "/v1/me/data/orders", &headers, None).await
+    };
+    let exported = with_grant(&reader).await.body["items"][0]["gift_card"].take();
+    assert_eq!(json!([exported["message"], exported["code"]]), json!([card.body["message"], null]));
+    assert_eq!(with_grant(&stranger).await.status, 403);
 
     let refunds = format!("/v1/payments/{}/refunds", payment.id());
     let refused = employee.send("POST", &refunds, "r", json!({"amount": 1, "reason": "goodwill"})).await;

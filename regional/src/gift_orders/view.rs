@@ -5,7 +5,7 @@ use axum::response::{IntoResponse, Response};
 use common::authz::Authorized;
 use common::http::{Json, Path};
 use common::proto::notices::Gift;
-use common::{GiftCodeId, Money, Problem, ReservationId};
+use common::{GiftCodeId, Money, Problem, ReservationId, UserId};
 use engine::leaders::LeaderError;
 use http::header;
 use prost::Message;
@@ -57,7 +57,7 @@ pub struct GiftOrderView {
     balance: Option<Money>,
     /// Only while the status is `issued`.
     #[schema(example = "7GQM-2XKD-9TBA-4WZE")]
-    code: Option<String>,
+    pub code: Option<String>,
     /// `code` as a QR code.
     pub qr_svg: Option<String>,
     recipient_email: Option<String>,
@@ -73,6 +73,16 @@ pub async fn view(
     authorized: &Authorized,
     id: ReservationId,
 ) -> Result<Option<GiftOrderView>, Problem> {
+    view_as(app, authorized, authorized.user(), id).await
+}
+
+/// As [`view`], for a caller who may read the data of `person`.
+pub async fn view_as(
+    app: &App,
+    authorized: &Authorized,
+    person: Option<UserId>,
+    id: ReservationId,
+) -> Result<Option<GiftOrderView>, Problem> {
     let order = match orders::find(app, id).await {
         Ok(Some(order)) => order,
         Ok(None) | Err(LeaderError::Archived | LeaderError::NoShow) => return Ok(None),
@@ -84,7 +94,7 @@ pub async fn view(
         false => None,
     };
     let mut gift = Gift::default();
-    if authorized.is(Some(order.buyer)) && !authorized.is_device() {
+    if person == Some(order.buyer) && !authorized.is_device() {
         let key = app.contacts.person_key(authorized.actor()?, order.buyer).await?;
         let opened = key.open(&id.to_string(), order.gift.sealed.sealed()).ok();
         let decoded = opened.and_then(|bytes| Gift::decode(bytes.as_slice()).ok());

@@ -4,6 +4,7 @@ use axum::extract::State;
 use common::authz::Authorized;
 use common::http::{Json, Path};
 use common::{CinemaId, Problem, ShowId, clock};
+use http::HeaderMap;
 use serde::Serialize;
 use tokio_postgres::Row;
 use tokio_postgres::types::{Json as Stored, ToSql};
@@ -17,7 +18,7 @@ use crate::outage::db_failed;
 use crate::reservations::view::ShowBrief;
 
 /// The entries `w` of the shows `s` that are still to come at `$1`.
-pub(super) const COMING: &str =
+const COMING: &str =
     "waiting_entries w JOIN shows s ON s.id = w.show_id AND s.status = 'scheduled' AND s.starts_at > $1";
 const MAX_ITEMS: usize = 200;
 
@@ -78,8 +79,10 @@ async fn earliest<T>(
 pub(super) async fn own(
     State(app): State<App>,
     authorized: Authorized,
+    headers: HeaderMap,
 ) -> Result<Json<WaitingEntries>, Problem> {
-    let accounts: Vec<Uuid> = accounts(&authorized).iter().map(|account| account.0).collect();
+    let accounts = app.contacts.granted(&authorized, &headers)?.unwrap_or_else(|| accounts(&authorized));
+    let accounts: Vec<Uuid> = accounts.iter().map(|account| account.0).collect();
     let select = format!(
         "SELECT s.id, s.view, w.place, w.seats, w.wheelchair FROM {COMING} WHERE w.customer = ANY($2)"
     );

@@ -9,6 +9,7 @@ pub mod adoption;
 pub mod links;
 pub mod of_account;
 pub mod orders;
+pub mod proof;
 pub mod region_sessions;
 mod store;
 
@@ -19,17 +20,16 @@ use common::guests::NewGuest;
 use common::http::{Json, reject_invalid_fields};
 use common::problem::ProblemDetails;
 use common::{Problem, ReservationId, SessionId, UserId, text};
-use data_encoding::BASE32_NOPAD;
 use deadpool_postgres::Transaction;
 use http::{HeaderValue, header};
 use serde::Deserialize;
 
-pub use store::{change_contact, erase_unused};
+pub use store::{change_contact, contact, erase_unused};
 
 use super::email::bad_token;
 use super::sessions::{self, RefreshToken};
 use super::token::{self, TokenResponse};
-use super::{User, auth, rules};
+use super::{User, address_claims, auth, rules};
 use crate::app::App;
 use crate::audit;
 use crate::client::Client;
@@ -38,6 +38,8 @@ use crate::feed;
 use crate::mail::outbox::{self, Kind};
 use crate::message_limits::{self, Channel};
 use crate::metrics::METRICS;
+
+pub const USERNAME_PREFIX: &str = "guest-";
 
 /// Open a session without a password, to buy tickets.
 ///
@@ -60,7 +62,7 @@ pub async fn open(State(app): State<App>, client: Client, Json(body): Json<NewGu
     }
     let id = UserId::new();
     create(&app, &tx, id, &person, &client).await?;
-    let answer = open_session(&app, tx, id, None, &client).await?;
+    let answer = open_session(&app, tx, id, SessionId::new(), Entrance::Checkout, &client).await?;
     METRICS.signups.with_label_values(&["guest"]).inc();
     Ok(answer)
 }
@@ -74,8 +76,7 @@ async fn create(
     client: &Client,
 ) -> Result<()> {
     let NewGuest { email, name } = person;
-    let random: [u8; 10] = rand::random();
-    let username = format!("guest-{}", BASE32_NOPAD.encode(&random).to_lowercase());
+    let username = auth::random_username(USERNAME_PREFIX);
     let guest = store::Guest { id, email, username: &username, name, language: client.language.as_deref() };
     let origin = store::Origin::new(&app.sealing, &client.address, email);
     store::insert(tx, &guest, &origin, app.config.refresh_token_secs).await?;
@@ -91,7 +92,7 @@ pub struct MailToken {
 }
 
 /// Open a guest's session again with the token from a mail about the guest's order. This also confirms the email
-/// address.
+/// address, and ends the session of the checkout, which has not proved it: continue with the new tokens.
 ///
 /// The token stays valid, because people open such a mail more than once and on several devices. If staff have
 /// corrected the address of one of the guest's orders, the session opens only the order that the mail was about.
@@ -116,7 +117,13 @@ pub async fn open_by_mail(
         super::store::set_verified(&tx, user).await?;
         audit::write_about(&tx, &client, Some(user), "user.verify_email", user).await?;
     }
-    open_session(&app, tx, user, only_order, &client).await
+    let (session, entrance) = (SessionId::new(), only_order.map_or(Entrance::Link, Entrance::LinkToOneOrder));
+    let response = open_session(&app, tx, user, session, entrance, &client).await?;
+    drop(db);
+    if only_order.is_none() {
+        proof::end_weaker(&app, user, session, &client).await?;
+    }
+    Ok(response)
 }
 
 #[derive(Deserialize, utoipa::ToSchema)]
@@ -147,7 +154,7 @@ pub async fn set_password(
     client: Client,
     Json(body): Json<GuestPassword>,
 ) -> Result<Json<User>> {
-    let id = authorized.actor()?.user();
+    let (id, session) = (authorized.actor()?.user(), authorized.actor()?.claims.sid);
     let not_a_guest = || Problem::conflict("not-a-guest", "this account has a password already");
     let db = app.db().await?;
     let account = super::store::find(&db, id).await?.filter(|a| !a.deleted && a.user.guest);
@@ -163,13 +170,23 @@ pub async fn set_password(
     let mut db = app.db().await?;
     let tx = db.transaction().await?;
     feed::store::lock(&tx).await?;
+    let before = super::store::find_for_update(&tx, id).await?.ok_or_else(not_a_guest)?;
+    if let Some(address) = proof::proven_address(&tx, &before.user, session).await? {
+        address_claims::release(&tx, &client, &address).await?;
+        // The session of the checkout may have added it.
+        if before.user.phone.is_some() && !before.phone_verified_by_owner {
+            super::store::remove_phone(&tx, id).await?;
+        }
+    }
     let changed = store::turn_into_account(&tx, id, username, &hash).await;
     if !changed.map_err(|fault| auth::taken(&fault).map_or(fault, Into::into))? {
         return Err(not_a_guest().into());
     }
     region_sessions::revoke(&app, &tx, id).await?;
     // The other sessions do not know the password, and would get every role that the account is given.
-    let ended = sessions::end_all(&tx, id, Some(authorized.actor()?.claims.sid)).await?;
+    let ended = sessions::end_all(&tx, id, Some(session)).await?;
+    // A trigger has let all sessions expire.
+    sessions::extend(&tx, session, token::session_end(&app)).await?;
     let position = feed::store::revoke_sessions(&tx, &ended, app.tokens_expired_at()).await?;
     audit::write_about(&tx, &client, Some(id), "user.guest_password", id).await?;
     message_limits::require(&app, &tx, Channel::VerifyMail, &email, id, &client).await?;
@@ -184,21 +201,35 @@ pub async fn set_password(
     Ok(Json(account.user))
 }
 
+#[derive(Clone, Copy)]
+enum Entrance {
+    Checkout,
+    Link,
+    LinkToOneOrder(ReservationId),
+}
+
 /// Commits the transaction with a new session of this user.
 async fn open_session(
     app: &App,
     tx: Transaction<'_>,
     user: UserId,
-    only_order: Option<ReservationId>,
+    session: SessionId,
+    entrance: Entrance,
     client: &Client,
 ) -> Result<Response> {
     // The caller has created or locked the account.
     let account = super::store::find(&tx, user).await?;
     let account = account.ok_or_else(|| Problem::internal("cannot read the account of a new session"))?;
-    let (session, refresh) = (SessionId::new(), RefreshToken::generate());
+    let refresh = RefreshToken::generate();
     sessions::insert(&tx, session, user, &refresh, client, token::session_end(app)).await?;
-    if let Some(order) = only_order {
-        sessions::restrict(&tx, session, order).await?;
+    let mut only_order = None;
+    match entrance {
+        Entrance::Checkout => {}
+        Entrance::Link => proof::record(&tx, session, &account.user).await?,
+        Entrance::LinkToOneOrder(order) => {
+            sessions::restrict(&tx, session, order).await?;
+            only_order = Some(order);
+        }
     }
     tx.commit().await?;
     let tokens = token::issue(app, &account, session, only_order, refresh)?;

@@ -2,7 +2,7 @@
 //! them in their orders.
 //!
 //! Invariant: an account gets no more than the links in the mails to its address would open. The guests stay accounts of
-//! their own, with their own keys, so each is erased by itself.
+//! their own, with their own keys.
 
 use common::UserId;
 use deadpool_postgres::GenericClient;

@@ -8,12 +8,11 @@ use jiff::Timestamp;
 
 use crate::accounts::auth::DEFAULT_ROLE;
 use crate::accounts::login_keys;
-use crate::accounts::store::erase;
+use crate::accounts::people::erasure;
 use crate::app::App;
-use crate::client::network;
+use crate::client::{Client, network};
 use crate::fault::Result;
-use crate::mail::outbox;
-use crate::{audit, db, feed};
+use crate::{db, feed};
 
 /// Guests whose links are in one mail.
 const MAX_LINKS: i64 = 10;
@@ -39,7 +38,8 @@ fn digest(key: &SealingKey, context: &str, text: &str) -> [u8; 32] {
     key.derive(context, text.to_lowercase().as_bytes())
 }
 
-fn contact(key: &SealingKey, email: &str) -> [u8; 32] {
+/// The value of `guests.contact`.
+pub fn contact(key: &SealingKey, email: &str) -> [u8; 32] {
     digest(key, "a guest's contact", email)
 }
 
@@ -209,7 +209,7 @@ pub async fn erase_unused(app: &App) -> Result<usize> {
         } else {
             db::run(&tx, "DELETE FROM guests WHERE user_id = $1", &[&id.0]).await?;
             if is_erasable {
-                positions.push(erase_guest(app, &tx, id).await?);
+                positions.push(erasure::erase_accounts(app, &tx, &[id], None, &Client::default()).await?);
             }
         }
         tx.commit().await?;
@@ -219,19 +219,6 @@ pub async fn erase_unused(app: &App) -> Result<usize> {
         app.feed.publish(*last).await;
     }
     Ok(positions.len())
-}
-
-/// Returns the feed position of the change.
-async fn erase_guest(app: &App, db: &impl GenericClient, id: UserId) -> Result<i64> {
-    // Without the address: mails to it may belong to another account.
-    outbox::delete_user(db, id, None).await?;
-    let token_version = erase(db, id).await?;
-    let position = feed::store::revoke_user(db, id, token_version, app.tokens_expired_at()).await?;
-    let (target, address) = (id.to_string(), "");
-    let action = "user.delete";
-    audit::write(db, audit::Entry { actor: None, action, target, before: None, after: None, address })
-        .await?;
-    Ok(position)
 }
 
 #[cfg(test)]

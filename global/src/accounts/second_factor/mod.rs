@@ -14,7 +14,7 @@ use common::{Problem, SessionId, UserId};
 use deadpool_postgres::Transaction;
 use http::StatusCode;
 
-pub use store::SEAL_CONTEXT_PREFIX;
+pub use store::{SEAL_CONTEXT_PREFIX, delete};
 
 use self::codes::Entered;
 use self::store::Factor;

@@ -12,7 +12,6 @@ use http::{StatusCode, header};
 use serde::{Deserialize, Serialize};
 
 use super::{WRONG_CODE, codes, commit_change, no_factor, revoke_if_required, spend, store};
-use crate::accounts::auth::DEFAULT_ROLE;
 use crate::accounts::store::Account;
 use crate::accounts::{self, User, confirm, sessions};
 use crate::app::App;
@@ -23,7 +22,7 @@ use crate::feed;
 /// Only staff may set a factor up. A reset of the password leaves the factor in force, so anybody else could sign up with
 /// a stranger's address and keep its owner out.
 fn is_staff(user: &User) -> bool {
-    !user.guest && user.roles.iter().any(|grant| grant.role != DEFAULT_ROLE)
+    !user.guest && user.is_staff()
 }
 
 fn wrong_code() -> Problem {
