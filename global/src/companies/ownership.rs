@@ -21,8 +21,8 @@ pub fn makes_owner(rules: &Rules, grant: &RoleGrant) -> bool {
     grant.company_id.is_some() && grant.cinema_id.is_none() && rules.of_role(&grant.role).any(manages_team)
 }
 
+/// Optional. Anything else in the body is ignored.
 #[derive(Default, Deserialize, utoipa::ToSchema)]
-#[serde(deny_unknown_fields)]
 #[schema(examples(json!({"current_password": "a seat in row F"})))]
 pub struct OwnerChange {
     /// The caller's own. Required of a person to make or remove an owner, unless the session began within the last five minutes.
@@ -33,8 +33,8 @@ impl<S: Send + Sync> FromRequest<S> for OwnerChange {
     type Rejection = Problem;
 
     async fn from_request(request: Request, state: &S) -> std::result::Result<Self, Problem> {
-        let body = read_body(request, state).await?;
-        if matches!(body.trim_ascii(), b"" | b"null") { Ok(Self::default()) } else { from_json(&body) }
+        // Release 3 ignored the body of these calls, so its programs may send any.
+        Ok(from_json(&read_body(request, state).await?).unwrap_or_default())
     }
 }
 
