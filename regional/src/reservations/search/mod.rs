@@ -6,6 +6,7 @@
 
 mod candidates;
 pub(super) mod index;
+mod trail;
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -14,14 +15,17 @@ use axum::extract::State;
 use common::authz::Authorized;
 use common::http::Json;
 use common::{CinemaId, Problem, RegionName, UserId, search_terms};
+use http::HeaderMap;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use self::candidates::{Candidate, MAX_ITEMS, Wanted};
+use self::trail::Trail;
 use super::view::{CustomerView, ReservationView};
 use super::{barcodes, customers, list};
 use crate::app::App;
+use crate::commands::RequestOrigin;
 use crate::contacts::HasContact;
 use crate::outage::db_failed;
 use crate::rights::Reach;
@@ -62,6 +66,8 @@ pub(super) struct FoundReservations {
 ///
 /// The customer's account is searched, and the reservation's own contact. If a reservation has both, its name and phone
 /// number are compared only for the newest 500 such reservations within `cinema_id` and `show_date`.
+///
+/// The audit log records who searched and the references that were found, but not the text.
 #[utoipa::path(
     post, path = "/v1/reservations/search", tag = "reservations", operation_id = "search_reservations",
     request_body = ReservationSearch,
@@ -70,8 +76,11 @@ pub(super) struct FoundReservations {
 pub(super) async fn search(
     State(app): State<App>,
     authorized: Authorized,
+    origin: RequestOrigin,
+    headers: HeaderMap,
     Json(body): Json<ReservationSearch>,
 ) -> Result<Json<FoundReservations>, Problem> {
+    let trail = Trail::begin(authorized.actor()?.user(), origin.address_text(), &headers);
     let reach = Reach::of(&app, &authorized, "reservation", &["read"]).await?;
     let terms = search_terms::of_search(&body.q);
     if terms.is_empty() || reach.is_empty() {
@@ -107,6 +116,7 @@ pub(super) async fn search(
     found.truncate(MAX_ITEMS);
     let mut items = views(&app, found, &customers).await?;
     barcodes::reveal_by_cinema(&app, &authorized, &mut items).await?;
+    trail.record(&app, &wanted, &items).await?;
     Ok(Json(FoundReservations { items, truncated, accounts_unavailable, incomplete_regions: Vec::new() }))
 }
 

@@ -144,3 +144,26 @@ async fn without_global_references_and_sales_at_the_counter_are_found_up_to_the_
     assert_eq!((many["items"].as_array().unwrap().len(), &many["truncated"]), (50, &json!(true)));
     stop.cancel();
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_search_is_audited_without_the_person() {
+    let global = FakeGlobal::start().await;
+    let books = crate::reports::tests::routes::Books::of(BoxOffice::open_with(Some(&global)).await).await;
+    let (office, staff) = (&books.office, books.office.sign_in("employee"));
+    office.region.deliver_month_keys();
+    let order = reserve(office, &staff, "A1", at_the_counter()).await;
+    let hit = json!({"found": 1, "references": [order["reference"]]});
+    let miss = json!({"found": 0, "references": []});
+    for (body, target, after) in [
+        (json!({"q": "zoe@example.org"}), books.cinema.to_string(), &hit),
+        (json!({"q": order["reference"]}), books.cinema.to_string(), &hit),
+        (json!({"q": "Ben Other", "cinema_id": books.cinema}), books.cinema.to_string(), &miss),
+        (json!({"q": "Ben", "cinema_id": CinemaId::new(&region("us"))}), staff.account.to_string(), &miss),
+    ] {
+        search(&staff, body).await;
+        let take = "DELETE FROM audit_outbox WHERE action = 'reservation.search' AND actor = $1
+                    RETURNING jsonb_build_array(target, before, after::jsonb)";
+        let line = office.region.app.db().await.unwrap().query_one(take, &[&staff.account.0]).await.unwrap();
+        assert_eq!(line.get::<_, Value>(0), json!([target, null, after]));
+    }
+}
