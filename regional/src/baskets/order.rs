@@ -50,7 +50,7 @@ struct WantedTickets {
 #[derive(Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct WantedCard {
-    /// Positive, and at most the highest price of a seat.
+    /// Positive, and at most the `max_gift_card` of the cinema's till.
     amount: Amount,
 }
 

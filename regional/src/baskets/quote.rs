@@ -27,6 +27,7 @@ use crate::commands::{CallerContext, RequestOrigin};
 use crate::forward::{self, Call};
 use crate::gift_codes::lookup;
 use crate::reservations::breakdown::BreakdownView;
+use crate::shifts::GiftCardLimit;
 
 /// A caller who acts for the cinema. A partner with the right to take cash does not.
 pub struct Cashier {
@@ -153,6 +154,12 @@ pub async fn quote(
 ) -> Result<Quoted, Problem> {
     let (currency, now) = (day.cinema.currency, clock::now());
     let (goods, cards) = (order.goods(day.id())?, order.cards(currency)?);
+    if !cards.is_empty() {
+        let limit = GiftCardLimit::of(app, &day.cinema).await?;
+        for (at, amount) in cards.iter().enumerate() {
+            limit.check(&format!("gift_cards[{at}].amount"), *amount)?;
+        }
+    }
     if let Some((_, Goods::Items { items, .. })) = goods.last()
         && let Some(item) = items.iter().find(|item| sold_out.contains(&item.code))
     {

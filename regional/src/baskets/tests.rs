@@ -1,5 +1,7 @@
 //! Baskets, in one region with a real Postgres.
 
+mod card_limit;
+
 use std::collections::BTreeSet;
 
 use common::{BasketId, ReservationId, ShowId, clock};

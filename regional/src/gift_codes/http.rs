@@ -22,7 +22,7 @@ use crate::app::App;
 use crate::cinemas::{self, model::Cinema};
 use crate::commands::{CallerContext, RequestOrigin, mark_replayed};
 use crate::forward;
-use crate::shifts::check_cash;
+use crate::shifts::{GiftCardLimit, check_cash};
 
 const MAX_USES: u32 = 100_000;
 
@@ -30,7 +30,7 @@ const MAX_USES: u32 = 100_000;
 #[serde(deny_unknown_fields)]
 #[schema(examples(json!({"amount": 2500, "paid_with": "invoice"})))]
 pub(super) struct NewGiftCard {
-    /// In the cinema's currency; positive, and at most the highest price of a seat.
+    /// In the cinema's currency; positive, and at most the `max_gift_card` of its till.
     amount: Amount,
     paid_with: PaidWith,
 }
@@ -137,16 +137,19 @@ async fn issue(
 ) -> Result<Response, Problem> {
     app.require_version(show::versions::ORDERS)?;
     let book = calls::open(app, &cinema).await?;
-    let Cinema { id: cinema, currency, .. } = cinema;
+    let currency = cinema.currency;
 
     let (id, code) = (GiftCodeId::new(book, clock::now(), rand::random()), Code::generate(book));
     let from = origin.address.map(|address| address.to_string());
     let key = CallerContext::new(authorized, origin, true).key(key, "issue", &worth)?;
-    // A repeated sale moves no cash, so it also succeeds after the shift.
-    if matches!(worth, Worth::GiftCard { paid_with: PaidWith::Cash, .. })
+    // A repeated sale moves no money, so it also succeeds after the shift, and under a lower limit.
+    if let Worth::GiftCard { amount, paid_with } = worth
         && calls::codes(app, book, &BookCall::FindIssue(key)).await?.is_empty()
     {
-        check_cash(app, cinema, authorized.user(), CashFlow::In).await?;
+        GiftCardLimit::of(app, &cinema).await?.check("amount", amount)?;
+        if matches!(paid_with, PaidWith::Cash) {
+            check_cash(app, cinema.id, authorized.user(), CashFlow::In).await?;
+        }
     }
     let command = BookCommand::Issue(Issue { id, digest: code.digest(book), key, currency, worth });
     let call = BookCall::Execute { command, by: authorized.user(), from };

@@ -15,23 +15,28 @@ use utoipa::ToSchema;
 
 use super::drawer::{CashMovementKind, Drawer, Entry};
 use super::http::{audit_line, current, minor, now};
-use super::lookup;
+use super::model::Shift;
+use super::{lookup, totals};
 use crate::app::App;
 use crate::commands::{RequestOrigin, digest, mark_replayed};
 use crate::journals;
 use crate::records::{self, Change};
+use crate::reports::catch_up;
 
 const MAX_MOVEMENTS: usize = 100;
 
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-#[schema(examples(json!({"kind": "taken_out", "amount": 20000, "note": "To the safe"})))]
+#[schema(examples(json!({"kind": "taken_out", "amount": 10000, "note": "To the safe"})))]
 pub(super) struct NewCashMovement {
     kind: CashMovementKind,
     /// More than 0.
     amount: Amount,
     #[schema(max_length = 200)]
     note: Option<String>,
+    /// Refuse to take out more than the drawer should have. Without it, the audit log notes such a movement.
+    #[serde(default)]
+    check_drawer: bool,
 }
 
 /// Cash that entered or left a drawer without a sale.
@@ -79,7 +84,7 @@ impl NewCashMovement {
     request_body = NewCashMovement,
     responses(
         (status = 201, description = "The movement", body = CashMovement),
-        (status = 409, description = "`upgrade-not-finished`. `wrong-state`: the shift is closed, or has 100 movements",
+        (status = 409, description = "`more-than-in-drawer`, `upgrade-not-finished`. `wrong-state`: the shift is closed, or has 100 movements",
          body = ProblemDetails, content_type = "application/problem+json"),
     )
 )]
@@ -94,13 +99,20 @@ pub(super) async fn record(
     app.require_version(journals::VERSION)?;
     let by = authorized.user().ok_or_else(Problem::forbidden)?;
     let (cinema, shift) = lookup::find_for(&app, &authorized, id).await?;
+    let checks_drawer = body.check_drawer;
     let new = body.checked(by, &key, shift.currency)?;
     let action = match new.kind {
         CashMovementKind::PutIn => "shift.put_in",
         CashMovementKind::TakenOut => "shift.take_out",
     };
-    let line = audit_line(&app, Some(by), &origin, action, id)?
-        .after(json!({ "amount": Money::new(new.amount, shift.currency), "note": new.note }));
+    let line = audit_line(&app, Some(by), &origin, action, id)?;
+    // The sum can take seconds, so it stands outside the decision.
+    let sales = match new.kind {
+        CashMovementKind::TakenOut if shift.closing.is_none() => {
+            Some(sales_before(&app, &Shift::of(cinema, shift), &new).await?)
+        }
+        _ => None,
+    };
     let decide = || async {
         let mut drawer = Drawer::of(&app, id).await?;
         if let Some((index, earlier)) = drawer.entries.iter().enumerate().find(|(_, one)| one.key == new.key)
@@ -110,7 +122,8 @@ pub(super) async fn record(
             }
             return Ok((Change::default(), (CashMovement::of(&drawer, index, shift.currency), true)));
         }
-        if current(&app, id).await?.closing.is_some() {
+        let present = current(&app, id).await?;
+        if present.closing.is_some() {
             return Err(Problem::wrong_state("shift-closed", "the shift is already closed"));
         }
         if drawer.entries.len() >= MAX_MOVEMENTS {
@@ -119,11 +132,36 @@ pub(super) async fn record(
                 format!("a shift has at most {MAX_MOVEMENTS} movements"),
             ));
         }
+        let mut noted = json!({ "amount": Money::new(new.amount, shift.currency), "note": new.note });
+        if sales.is_some_and(|sales| new.amount > drawer.expected(present.opening_float, &sales)) {
+            if checks_drawer {
+                // Without the amount, because the cashier counts blind.
+                return Err(Problem::conflict(
+                    "more-than-in-drawer",
+                    "the drawer should have less than that",
+                ));
+            }
+            noted["more_than_in_drawer"] = true.into();
+        }
         drawer.entries.push(new.clone());
         let movement = CashMovement::of(&drawer, drawer.entries.len() - 1, shift.currency);
-        Ok((Change::default().put(drawer).audit(line.clone()), (movement, false)))
+        Ok((Change::default().put(drawer).audit(line.clone().after(noted)), (movement, false)))
     };
     let (movement, is_repeated) = records::change(&app, cinema, decide).await?;
     let response = (StatusCode::CREATED, Json(movement)).into_response();
     Ok(if is_repeated { mark_replayed(response) } else { response })
+}
+
+/// The shift's sales and refunds. Waits for those of other regions only if the known ones do not cover the amount.
+async fn sales_before(app: &App, shift: &Shift, taken: &Entry) -> Result<totals::Totals, Problem> {
+    let until = taken.at.max(shift.opened_at);
+    app.projection_queue.caught_up().await;
+    let known = totals::moved(app, shift, until).await?.totals;
+    let is_covered =
+        taken.amount <= Drawer::of(app, shift.id).await?.expected(shift.opening_float.amount, &known);
+    // If some are missing, the cashier is asked once too often, and can still confirm.
+    if is_covered || catch_up::for_closing(app, shift.cinema_id, &(shift.opened_at..until)).await.is_err() {
+        return Ok(known);
+    }
+    Ok(totals::moved(app, shift, until).await?.totals)
 }

@@ -8,6 +8,7 @@ mod cash;
 mod cash_movements;
 mod drawer;
 mod http;
+mod limits;
 mod lookup;
 mod model;
 mod problems;
@@ -25,6 +26,7 @@ use common::routes;
 use utoipa_axum::router::OpenApiRouter;
 
 pub use self::cash::Cash;
+pub use self::limits::GiftCardLimit;
 pub use self::lookup::cinema_of;
 use self::records::{ShiftRecord, TillRecord};
 pub use self::till::{check_cash, check_command, is_paid_in_cash, set_up_till};
@@ -36,7 +38,12 @@ pub const FEATURE: Feature = Feature {
     routes,
     permissions: PERMISSIONS,
     problems: problems::CODES,
-    records: &[kind::<TillRecord>(), kind::<ShiftRecord>(), kind::<drawer::Drawer>()],
+    records: &[
+        kind::<TillRecord>(),
+        kind::<ShiftRecord>(),
+        kind::<drawer::Drawer>(),
+        kind::<limits::TillLimits>(),
+    ],
     ..Feature::NONE
 };
 

@@ -3,13 +3,17 @@
 use axum::extract::State;
 use common::authz::Authorized;
 use common::http::{Json, Path};
-use common::{CinemaId, Currency, PaymentId, Problem, ReservationId, ShiftId, ShowId, UserId, clock};
+use common::problem::ProblemDetails;
+use common::{
+    Amount, CinemaId, Currency, Money, PaymentId, Problem, ReservationId, ShiftId, ShowId, UserId, clock,
+};
 use engine::leaders::ShowHandle;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use show::{CashFlow, CommandRequest, Decision, Event, Handout, Method, Settler, Show, decide};
 use utoipa::ToSchema;
 
+use super::limits::{self, TillLimits};
 use super::model::Shift;
 use super::records::{CashMode, TillRecord};
 use crate::app::App;
@@ -26,6 +30,10 @@ pub(super) struct Till {
     pub shift: Option<Shift>,
     /// The shift that the caller closed last, within a week.
     pub last_shift_id: Option<ShiftId>,
+    /// The highest value of a new gift card.
+    pub max_gift_card: Money,
+    /// An enrolled till asks for the PIN again after this many minutes without input. 0: never.
+    pub lock_after_min: u16,
 }
 
 #[derive(Deserialize, ToSchema)]
@@ -33,10 +41,16 @@ pub(super) struct Till {
 #[schema(examples(json!({"cash": "on"})))]
 pub(super) struct TillSettings {
     cash: CashMode,
+    /// The highest value of a new gift card, however it is sold or issued. The default is 1,000 euros or a similar value.
+    max_gift_card: Option<Amount>,
+    /// The minutes without input after which an enrolled till locks. The default is 5, and 0 means never.
+    #[schema(minimum = 0, maximum = 240)]
+    lock_after_min: Option<u16>,
 }
 
 const TILL: &str = "
 SELECT c.currency AS cinema_currency, coalesce(t.cash, 'on') AS cash, s.*,
+       (SELECT limits FROM till_limits WHERE cinema_id = $1),
        (SELECT id FROM shifts WHERE cinema_id = $1 AND cashier = $2 AND closed_at > now() - interval '7 days'
          ORDER BY closed_at DESC, id DESC LIMIT 1) AS last_shift
   FROM cinemas c LEFT JOIN tills t ON t.cinema_id = c.id
@@ -48,9 +62,16 @@ async fn find(app: &App, cinema: CinemaId, cashier: Option<UserId>) -> Result<Op
     let cashier = cashier.map(|cashier| cashier.0);
     let row = app.db().await?.query_opt(TILL, &[&cinema.0, &cashier]).await.map_err(db_failed)?;
     let Some(row) = row else { return Ok(None) };
+    let currency = row.get::<_, &str>("cinema_currency").parse::<Currency>().map_err(db_failed)?;
+    let stored = row.get::<_, Option<serde_json::Value>>("limits").unwrap_or_default();
+    let stored = serde_json::from_value(stored).map_err(db_failed)?;
+    let TillLimits { max_gift_card, lock_after_min } =
+        TillLimits::in_force(stored, currency, app.view.version());
     Ok(Some(Till {
         cash: serde_json::from_value(row.get::<_, &str>("cash").into()).map_err(db_failed)?,
-        currency: row.get::<_, &str>("cinema_currency").parse().map_err(db_failed)?,
+        currency,
+        max_gift_card,
+        lock_after_min,
         shift: row.get::<_, Option<uuid::Uuid>>("id").map(|_| Shift::stored(&row)).transpose()?,
         last_shift_id: row.get::<_, Option<uuid::Uuid>>("last_shift").map(ShiftId),
     }))
@@ -207,33 +228,46 @@ pub(super) async fn read(
     Ok(Json(get(&app, id, authorized.user()).await?))
 }
 
-/// Set how a cinema accepts cash
+/// Set up a cinema's tills
 ///
-/// Applies to all tills of the cinema. Open shifts stay open.
+/// Applies to all tills of the cinema. Open shifts stay open. Absent limits stay unchanged.
 #[utoipa::path(
     put, path = "/v1/cinemas/{id}/till", tag = "shifts", operation_id = "set_till",
     params(("id" = CinemaId, Path)),
     request_body = TillSettings,
-    responses((status = 200, description = "The caller's till", body = Till))
+    responses(
+        (status = 200, description = "The caller's till", body = Till),
+        (status = 409, description = "`upgrade-not-finished`", body = ProblemDetails, content_type = "application/problem+json"),
+    )
 )]
 pub(super) async fn change(
     State(app): State<App>,
     authorized: Authorized,
     origin: RequestOrigin,
     Path(id): Path<CinemaId>,
-    Json(TillSettings { cash }): Json<TillSettings>,
+    Json(TillSettings { cash, max_gift_card, lock_after_min }): Json<TillSettings>,
 ) -> Result<Json<Till>, Problem> {
     let user = authorized.user();
     let home = records::home_of(&app, id.home_tag(), "cinema")?;
-    let line = Line::new(&home, user, origin.address_text(), "till.update", id.to_string());
+    let line = |action| Line::new(&home, user, origin.address_text(), action, id.to_string());
     let decide = || async {
         let before = get(&app, id, user).await?;
         let mut change = Change::default();
         if before.cash != cash {
-            let line = line.clone().before(json!({ "cash": before.cash })).after(json!({ "cash": cash }));
+            let line =
+                line("till.update").before(json!({ "cash": before.cash })).after(json!({ "cash": cash }));
             change = change.put(TillRecord { cash }).audit(line);
         }
-        Ok((change, Till { cash, ..before }))
+        let old = TillLimits { max_gift_card: before.max_gift_card, lock_after_min: before.lock_after_min };
+        let new = old.changed(max_gift_card, lock_after_min)?;
+        if new != old {
+            app.require_version(limits::VERSION)?;
+            change = change.put(new).audit(line("till.limits").before(json!(old)).after(json!(new)));
+        }
+        Ok((
+            change,
+            Till { cash, max_gift_card: new.max_gift_card, lock_after_min: new.lock_after_min, ..before },
+        ))
     };
     Ok(Json(records::change(&app, id, decide).await?))
 }

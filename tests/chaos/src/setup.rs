@@ -170,7 +170,9 @@ async fn add_terms(api: &Api, cinema: &str, prices_exclude_tax: bool) -> anyhow:
 
 /// Returns the code of a new card. Its balance lasts for hours, because the codes of empty cards are throttled.
 async fn gift_card(api: &Api, cinema: &str) -> anyhow::Result<String> {
-    let card = json!({"amount": 100_000_000, "paid_with": "invoice"});
+    let amount = 100_000_000;
+    api.put(&format!("/v1/cinemas/{cinema}/till"), &json!({"cash": "on", "max_gift_card": amount})).await?;
+    let card = json!({"amount": amount, "paid_with": "invoice"});
     let card = api.post(&format!("/v1/cinemas/{cinema}/gift-cards"), &card).await?;
     card["code"].as_str().map(str::to_owned).context("a gift card without a code")
 }

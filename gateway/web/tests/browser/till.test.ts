@@ -160,6 +160,10 @@ test('a shift with two shows in one basket, four means of payment, a refund by l
 
   await key(page, 'Shift').click();
   await key(page, 'Take cash out').click();
+  await enter(page, 'Take cash out', '500');
+  await shows(dialog(page), /the drawer has less than 500,00/);
+  await key(page, 'Cancel').click();
+  await page.getByRole('dialog', { name: 'Take cash out' }).getByLabel('Amount').focus();
   await enter(page, 'Take cash out', '50');
   await key(page, 'Close shift').click();
   await enter(page, 'Close shift', '59');

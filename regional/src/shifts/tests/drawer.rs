@@ -71,3 +71,29 @@ async fn a_closing_accounts_for_every_movement() {
         shift.id()
     );
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn taking_out_more_than_the_drawer_has_is_questioned_on_request_and_noted() {
+    let books = Books::open(Value::Null).await;
+    let ann = books.office.sign_in("employee");
+    let shift = open(&books, &ann, 5000).await;
+    assert_eq!([sell(&ann, "A1").await.status, sell_on_terminal(&ann, "A2").await.status], [201, 201]);
+    let path = format!("/v1/shifts/{}/cash-movements", shift.id());
+    let asks = "more-than-in-drawer";
+    for (key, amount, confirmed, code) in [
+        ("1", 6001, false, asks),
+        ("1", 6000, false, ""),
+        ("1", 6000, false, ""),
+        ("2", 1, false, asks),
+        ("2", 1, true, ""),
+    ] {
+        let mut body = json!({ "kind": "taken_out", "amount": amount });
+        if !confirmed {
+            body["check_drawer"] = true.into();
+        }
+        assert_eq!(ann.send("POST", &path, key, body).await.code(), code, "{amount}");
+    }
+    assert_eq!(close(&ann, &shift, 0).await.body["expected"]["amount"], -1);
+    let noted = "SELECT FROM audit_outbox WHERE after LIKE '%more_than_in_drawer%'";
+    assert_eq!(books.office.region.app.db().await.unwrap().query(noted, &[]).await.unwrap().len(), 1);
+}

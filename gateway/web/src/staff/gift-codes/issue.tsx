@@ -5,14 +5,16 @@ import { useId, useState } from 'preact/hooks';
 import { once } from '../../api/attempt.ts';
 import { call } from '../../api/client.ts';
 import { Problem } from '../../api/problem.ts';
-import type { Cinema, GiftCode } from '../../api/types.ts';
+import type { Cinema, GiftCode, Money } from '../../api/types.ts';
 import { giftCodes as text } from '../../text/gift-codes.ts';
 import { Button } from '../../ui/button.tsx';
 import { Field } from '../../ui/field.tsx';
 import { useSubmit } from '../../ui/hooks.ts';
+import { money } from '../../ui/money.ts';
 import { parseAmount } from '../frame/amounts.ts';
 import { DateTimeField } from '../frame/date-time-field.tsx';
 import { fromField } from '../frame/days.ts';
+import { invalid } from '../frame/form.tsx';
 import { Note } from '../frame/note.tsx';
 
 interface Props {
@@ -38,6 +40,7 @@ export function IssueCard({ cinema: { id, currency }, onIssued }: Props) {
     );
     setAmount('');
   });
+  const limit = problem?.members.max_gift_card as Money | undefined;
   return (
     <form class="panel" aria-label={text.card} onSubmit={run}>
       <h2>{text.card}</h2>
@@ -52,7 +55,7 @@ export function IssueCard({ cinema: { id, currency }, onIssued }: Props) {
         />
         <Choice label={text.paidWith} options={text.means} value={paidWith} onValue={setPaidWith} />
       </div>
-      <Note problem={problem} />
+      <Note problem={limit ? invalid('amount', text.limit(money(limit))) : problem} />
       <Button type="submit" primary busy={busy}>
         {text.issueCard}
       </Button>

@@ -47,7 +47,7 @@ function Settings({ cinema: { id, name } }: { cinema: Cinema }) {
             <div class="stack">
               <Payments key={cinema.company_id} cinema={id} />
               <Mail />
-              <Till cinema={id} />
+              <Till key={cinema.currency} cinema={id} />
               <p>
                 <a href="/staff" onClick={() => setHidden(id, false)}>
                   {text.showChecklist}

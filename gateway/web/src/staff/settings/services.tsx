@@ -4,17 +4,12 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 
 import { call } from '../../api/client.ts';
-import { Problem } from '../../api/problem.ts';
-import { books } from '../../text/books.ts';
 import { setUp as text } from '../../text/set-up.ts';
-import { staff } from '../../text/staff.ts';
 import { Button } from '../../ui/button.tsx';
 import { type Loaded, useLoad, useSubmit } from '../../ui/hooks.ts';
-import { toast } from '../../ui/toast.tsx';
-import { SelectField } from '../frame/fields.tsx';
-import { Form, useForm } from '../frame/form.tsx';
 import { Note } from '../frame/note.tsx';
 import { markTried } from '../today/steps.ts';
+import { readTill, TillForm } from './till-form.tsx';
 
 interface PanelProps<T> {
   id: string;
@@ -33,43 +28,12 @@ function Panel<T>({ id, title, of, children }: PanelProps<T>) {
   );
 }
 
-type CashMode = keyof typeof books.cashModes;
-const readTill = (id: string) => call('get', '/v1/cinemas/{id}/till', { path: { id } });
-
 export function Till({ cinema }: { cinema: string }) {
   const till = useLoad(() => readTill(cinema));
   return (
     <Panel id="till" title={text.till} of={till}>
-      {({ cash }) => <TillForm key={cash} cinema={cinema} cash={cash} onChange={till.reload} />}
+      {first => <TillForm cinema={cinema} first={first} />}
     </Panel>
-  );
-}
-
-function TillForm({ cinema, cash, onChange }: { cinema: string; cash: CashMode; onChange: () => Promise<void> }) {
-  const [saved, setSaved] = useState(cash);
-  const form = useForm({ cash }, async body => {
-    // The till has one value and no version.
-    const present = (await readTill(cinema)).cash;
-    if (present !== saved && present !== body.cash) throw new Problem(412, { code: 'precondition-failed' });
-    setSaved((await call('put', '/v1/cinemas/{id}/till', { path: { id: cinema }, body })).cash);
-    toast(staff.form.saved);
-  });
-  const reload = async () => {
-    const present = (await readTill(cinema)).cash;
-    setSaved(present);
-    form.setAll({ cash: present });
-    await onChange();
-  };
-  return (
-    <Form form={form} submit={text.saveTill} onReload={reload}>
-      <SelectField
-        label={books.cashMode}
-        hint={text.tillHint}
-        {...form.field('cash')}
-        options={Object.entries(books.cashModes)}
-      />
-      <p class="notice">{text.notCertified}</p>
-    </Form>
   );
 }
 

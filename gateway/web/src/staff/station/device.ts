@@ -5,6 +5,7 @@ import { replaceSession, visitor } from '../../api/session.ts';
 import { store, stored } from '../../api/storage.ts';
 import { createStore } from '../../api/store.ts';
 import type { Cinema } from '../../api/types.ts';
+import { noteInput } from './idle.ts';
 
 export type Job = 'till' | 'door';
 
@@ -65,6 +66,7 @@ export const listCashiers = async () => (await post<{ items: Cashier[] }>('cashi
 
 export async function signIn(cashier: Cashier, pin: string): Promise<void> {
   session.set({ ...(await post<Session>('sign-in', { cashier: cashier.id, pin })), cashier });
+  noteInput();
 }
 
 /** Locks the screen at once. If the region does not hear of it, the next sign-in ends the session there. */

@@ -12,10 +12,12 @@ import { till as text } from '../../text/till.ts';
 import { Button } from '../../ui/button.tsx';
 import { Dialog } from '../../ui/dialog.tsx';
 import { useLoad, useSubmit } from '../../ui/hooks.ts';
+import { money } from '../../ui/money.ts';
 import { dotted, ShowFacts } from '../../ui/show-facts.tsx';
 import { clockTime, dateAndTime } from '../../ui/time.ts';
 import { canBeDelayed, DelayDialog } from '../delay/dialog.tsx';
 import { localTime } from '../frame/days.ts';
+import { invalid } from '../frame/form.tsx';
 import { Note } from '../frame/note.tsx';
 import { CountForm } from '../frame/shift.tsx';
 import { BookingDialog, BookingList, Pending } from './booking.tsx';
@@ -80,8 +82,10 @@ export function Dialogs({ desk, programme }: { desk: Desk; programme: Programme 
   }
 }
 
-function GiftCardDialog({ desk: { cinema, edit, close } }: { desk: Desk }) {
+function GiftCardDialog({ desk: { cinema, drawer, edit, close } }: { desk: Desk }) {
   const add = (amount: number) => {
+    const most = drawer.data?.max_gift_card;
+    if (most && amount > most.amount) throw invalid('amount', text.cardLimit(money(most)));
     if (amount) edit(draft => ({ ...draft, newCards: [...draft.newCards, amount] }));
     close();
   };

@@ -13,6 +13,7 @@ import { useLoad, useNow } from '../../ui/hooks.ts';
 import { clockTime } from '../../ui/time.ts';
 import { localTime } from '../frame/days.ts';
 import { covers, isForStaff } from '../frame/grants.ts';
+import { useIdleLock } from '../station/idle.ts';
 import { mountStation, StationBar, type StationProps } from '../station/station.tsx';
 import { BasketPanel, clear } from './basket.tsx';
 import { type Desk, useDesk } from './desk.ts';
@@ -70,6 +71,7 @@ function Till({ cinema, station, first }: StationProps & { first: Show | undefin
   const tiles = tilesOf(desk, programme.show);
   const time = useNow();
   useLayoutEffect(ignoreTapsThroughDialogs, []);
+  useIdleLock(desk.drawer.data?.lock_after_min, station.changeCashier);
   useTyping({
     // A reader may put the type of the code in front, such as `]Q1`.
     onScan: code => desk.seek({ kind: 'scan', text: code.trim().replace(/^\]../, '') }),

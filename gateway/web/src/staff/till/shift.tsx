@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 
 import { once } from '../../api/attempt.ts';
 import { call } from '../../api/client.ts';
+import { Problem } from '../../api/problem.ts';
 import type { Shift } from '../../api/types.ts';
 import { books } from '../../text/books.ts';
 import { paper } from '../../text/paper.ts';
@@ -16,6 +17,7 @@ import { money } from '../../ui/money.ts';
 import { dotted } from '../../ui/show-facts.tsx';
 import { clockTime } from '../../ui/time.ts';
 import { localTime } from '../frame/days.ts';
+import { Confirm } from '../frame/form.tsx';
 import { CloseShift, CountForm, PrintClosing } from '../frame/shift.tsx';
 import { Pending } from './booking.tsx';
 import type { Desk } from './desk.ts';
@@ -97,22 +99,42 @@ function Movements({ shift: { id, opened_at, opening_float }, zone }: { shift: S
 function MoveCash({ shift: { id, opening_float }, kind, onClose }: { shift: Shift; kind: Kind; onClose: () => void }) {
   const { currency } = opening_float;
   const [note, setNote] = useState('');
-  const send = async (amount: number) => {
+  const [doubted, setDoubted] = useState<number>();
+  const record = async (amount: number, check_drawer: boolean) => {
     const body = { kind, amount, note: note.trim() || undefined };
-    await once(`cash.${id}`, body, key => call('post', '/v1/shifts/{id}/cash-movements', { path: { id }, body, key }));
+    await once(`cash.${id}`, body, key =>
+      call('post', '/v1/shifts/{id}/cash-movements', { path: { id }, body: { ...body, check_drawer }, key }),
+    );
     onClose();
   };
+  const send = (amount: number) =>
+    record(amount, true).catch((error: unknown) => {
+      if (!(error instanceof Problem && error.code === 'more-than-in-drawer')) throw error;
+      setDoubted(amount);
+    });
   return (
-    <Dialog title={text.move[kind]} onClose={onClose}>
-      <CountForm
-        label={books.columns.amount}
-        currency={currency}
-        action={text.move[kind]}
-        send={send}
-        keypad={<Keypad currency={currency} />}
-      >
-        <Field label={text.note} name="note" value={note} onText={setNote} maxLength={200} />
-      </CountForm>
-    </Dialog>
+    <>
+      <Dialog title={text.move[kind]} onClose={onClose}>
+        <CountForm
+          label={books.columns.amount}
+          currency={currency}
+          action={text.move[kind]}
+          send={send}
+          keypad={<Keypad currency={currency} />}
+        >
+          <Field label={text.note} name="note" value={note} onText={setNote} maxLength={200} />
+        </CountForm>
+      </Dialog>
+      {doubted !== undefined && (
+        <Confirm
+          title={text.moreThanInDrawer}
+          action={text.takeAnyway}
+          onConfirm={() => record(doubted, false)}
+          onClose={() => setDoubted(undefined)}
+        >
+          {text.checkAmount(money({ amount: doubted, currency }))}
+        </Confirm>
+      )}
+    </>
   );
 }

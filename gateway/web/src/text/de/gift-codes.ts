@@ -10,6 +10,7 @@ export const giftCodes: typeof en = {
   card: 'Geschenkkarte',
   voucher: 'Gutschein',
   amountIn: currency => `Betrag in ${currency}`,
+  limit: most => `Eine Geschenkkarte kann höchstens ${most} wert sein. Die Leitung ändert das unter Einstellungen.`,
   noNumber: 'Bitte geben Sie eine Zahl ein.',
   paidWith: 'Bezahlt mit',
   means: { cash: 'Bargeld', card: 'Kartenterminal', invoice: 'Rechnung', free: 'Kostenlos' },

@@ -98,6 +98,10 @@ export const till: typeof en = {
     gift_card: 'Geht auf die Geschenkkarte zurück',
   },
 
+  moreThanInDrawer: 'Mehr, als in der Kasse sein sollte',
+  checkAmount: amount => `Laut dieser Schicht sind weniger als ${amount} in der Kasse. Stimmt der Betrag?`,
+  takeAnyway: 'Trotzdem entnehmen',
+  cardLimit: most => `Eine Geschenkkarte kann höchstens ${most} wert sein.`,
   move: {
     put_in: 'Geld einlegen',
     taken_out: 'Geld entnehmen',

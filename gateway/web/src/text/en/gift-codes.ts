@@ -8,6 +8,7 @@ export const giftCodes = {
   card: 'Gift card',
   voucher: 'Voucher',
   amountIn: (currency: string) => `Amount in ${currency}`,
+  limit: (most: string) => `A gift card can have at most ${most}. Managers change this limit under Settings.`,
   noNumber: 'Please enter a number.',
   paidWith: 'Paid with',
   means: { cash: 'Cash', card: 'Card terminal', invoice: 'Invoice', free: 'Free of charge' },

@@ -98,6 +98,10 @@ export const till = {
     gift_card: 'Returns to the gift card',
   } as Record<string, string>,
 
+  moreThanInDrawer: 'More than the drawer should have',
+  checkAmount: (amount: string) => `By this shift’s records, the drawer has less than ${amount}. Is the amount right?`,
+  takeAnyway: 'Take it out anyway',
+  cardLimit: (most: string) => `A gift card can have at most ${most}.`,
   move: {
     put_in: 'Put cash in',
     taken_out: 'Take cash out',
