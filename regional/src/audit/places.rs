@@ -27,7 +27,7 @@ SELECT l.id, c.id, o.company_id,
            'starts_at', s.starts_at, 'reference', r.reference))::text
   FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::bytea[], $5::uuid[]) AS l (id, cinema_id, show_id, own, other)
   LEFT JOIN shows s ON s.id = l.show_id
-  LEFT JOIN movies m ON m.id = s.movie_id
+  LEFT JOIN movies m ON m.id = film_in_cinema(s.cinema_id, s.movie_id)
   LEFT JOIN halls h ON h.id = coalesce(s.hall_id, l.other)
   LEFT JOIN shifts f ON f.id = l.other
   LEFT JOIN payments p ON p.show_id = l.show_id AND p.own = l.own

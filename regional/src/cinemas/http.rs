@@ -11,14 +11,14 @@ use serde_json::json;
 
 use super::model::{Cinema, CinemaDetails, CinemaPatch, ListedCinema, NewCinema, parse_point};
 use super::record::CinemaRecord;
-use super::{SetUp, company_of, filter_of, find, store};
+use super::{OnMove, SetUp, company_of, filter_of, find, store};
 use crate::app::App;
 use crate::audit::Line;
 use crate::commands::RequestOrigin;
 use crate::outage::db_failed;
-use crate::records::{self, Change};
+use crate::records::{self, Change, NewId};
 use crate::stand_in::ServedRegion;
-use crate::{companies, journals};
+use crate::{companies, journals, movies};
 
 /// The query string of `GET /v1/cinemas`.
 #[derive(Clone, Debug, Default, serde::Deserialize, utoipa::IntoParams)]
@@ -120,12 +120,12 @@ pub async fn create(
 ) -> Result<Response, Problem> {
     let only_company = only_company(&app, &authorized)?;
     let Json(new) = new?;
-    let fresh = CinemaId::new(app.region());
-    let id = CinemaId(records::new_id(&app, authorized.user(), &headers, &format!("{new:?}"), fresh.0));
+    let new_id = NewId::of(authorized.user(), &headers, &format!("{new:?}"), CinemaId::new(app.region()).0);
+    let id = CinemaId(new_id.claim_cinema(&app).await?);
     let of_account = app.config.payments.company_of(id);
     let company = new.company_id.or(only_company).unwrap_or(of_account);
     authorized.require_at(&Place::of_company(Some(app.region()), company))?;
-    let cinema = new.into_cinema(id, app.region().clone(), company, 1)?;
+    let cinema = new.into_cinema(id, records::home_of(&app, id.home_tag(), "cinema")?, company, 1)?;
     require_storable(&app, &cinema)?;
     if company != of_account {
         require_company(&app, company).await?;
@@ -133,8 +133,13 @@ pub async fn create(
     let line =
         Line::new(app.region(), authorized.user(), origin.address_text(), "cinema.create", id.to_string());
     let first = Change::default().put(CinemaRecord::of(&app, &cinema)).audit(line.after(audited(&cinema)));
-    if id == fresh || company_of(&app, id).await?.is_none() {
-        records::create(&app, id, (app.state::<SetUp>().0)(&app, &cinema.time_zone, first)).await?;
+    if company_of(&app, id).await?.is_none() {
+        let stored =
+            records::create(&app, id, (app.state::<SetUp>().0)(&app, &cinema.time_zone, first)).await;
+        // Another attempt of the same request may have been faster.
+        if stored.is_err() && !matches!(company_of(&app, id).await, Ok(Some(_))) {
+            stored?;
+        }
     }
     let created = CinemaDetails { cinema, halls: Vec::new() };
     Ok(created_at(format!("/v1/cinemas/{id}"), with_etag(StatusCode::CREATED, 1, &created)))
@@ -205,6 +210,9 @@ pub async fn read(
 /// Coming shows take over another name, time zone and country within seconds. Their start remains the same moment; ticket
 /// holders get a mail if its local time has changed. Another currency applies to shows that are created later.
 ///
+/// Another `company_id` gives that company copies of the former one's films that the cinema shows, and pauses the schedules
+/// of the distributor's return.
+///
 /// Absent fields stay unchanged. Send `If-Match` with the `ETag` of your copy to reject the change if
 /// somebody else has changed the cinema since.
 #[utoipa::path(
@@ -249,6 +257,10 @@ pub async fn change(
         }
         conditions.require_version(before.version)?;
         let mut change = Change::default();
+        if after.company_id != before.company_id {
+            change = app.state::<OnMove>()(&app, &after, change).await?;
+            change = Box::pin(movies::copy_for(&app, id, after.company_id, change)).await?;
+        }
         if after != before {
             after.version += 1;
             let (user, address) = (authorized.user(), origin.address_text());

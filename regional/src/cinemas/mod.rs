@@ -12,7 +12,8 @@ mod store;
 mod tests;
 
 use common::authz::Permission;
-use common::routes;
+use common::{Problem, routes};
+use futures::future::BoxFuture;
 use utoipa_axum::router::OpenApiRouter;
 
 pub use self::hall_settings::HallSettings;
@@ -29,6 +30,9 @@ pub const FEATURE: Feature =
 
 /// Adds the records with which later features begin a cinema in this time zone.
 pub struct SetUp(pub fn(&App, &str, Change) -> Change);
+
+/// Adds the records with which later features follow a cinema's move to another company.
+pub type OnMove = for<'a> fn(&'a App, &'a model::Cinema, Change) -> BoxFuture<'a, Result<Change, Problem>>;
 
 const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/cinemas", Permission::Public),

@@ -93,14 +93,24 @@ async fn a_repetition_with_its_key_creates_no_second_cinema_or_hall() {
     let token = format!("Bearer {}", test.manager("eu"));
     let twice = async |path: &str, body: Value| {
         let headers = [("authorization", token.as_str()), ("idempotency-key", "one")];
-        let first = test.send("POST", path, &headers, Some(body.clone())).await;
-        assert_eq!(test.send("POST", path, &headers, Some(body)).await.body, first.body);
+        let send = || test.send("POST", path, &headers, Some(body.clone()));
+        let (first, at_once) = tokio::join!(send(), send());
+        // Another region has the records, but not the claims.
+        test.app.db().await.unwrap().execute("DELETE FROM claimed_ids", &[]).await.unwrap();
+        assert_eq!([&at_once.body, &send().await.body], [&first.body; 2]);
         first.id().to_owned()
     };
     let path = format!("/v1/cinemas/{}", twice("/v1/cinemas", cinema("Rex", 1.0, 1.0)).await);
     twice(&format!("{path}/halls"), json!({"name": "1", "grid": {"rows": 1, "seats": 1}})).await;
     assert_eq!(test.get("/v1/cinemas").await.column("name"), ["Rex"]);
     assert_eq!(test.get(&path).await.body["halls"].as_array().unwrap().len(), 1);
+
+    let colleague = format!("Bearer {}", test.manager("eu"));
+    for (caller, key) in [(token.as_str(), "two"), (colleague.as_str(), "one")] {
+        let headers = [("authorization", caller), ("idempotency-key", key)];
+        test.send("POST", "/v1/cinemas", &headers, Some(cinema("Rex", 1.0, 1.0))).await;
+    }
+    assert_eq!(test.get("/v1/cinemas").await.column("name"), ["Rex"; 3]);
 }
 
 #[tokio::test]

@@ -20,7 +20,7 @@ use crate::cinemas::created_at;
 use crate::commands::RequestOrigin;
 use crate::journals;
 use crate::outage::db_failed;
-use crate::records::{self, Change};
+use crate::records::{self, Change, NewId};
 
 /// Add a hall to a cinema
 ///
@@ -49,7 +49,8 @@ pub async fn create(
     let home = records::home_of(&app, cinema.home_tag(), "cinema")?;
     let (stated, layout) = new.checked()?;
     let content = format!("{cinema} {stated:?} {layout:?}");
-    let id = HallId(records::new_id(&app, authorized.user(), &headers, &content, HallId::new(&home).0));
+    let new_id = NewId::of(authorized.user(), &headers, &content, HallId::new(&home).0);
+    let id = HallId(new_id.fresh);
     let hall = Hall::new(id, cinema, stated, 1, layout.clone());
     if hall.settings.stored().is_some() {
         app.require_version(journals::VERSION)?;
@@ -57,11 +58,13 @@ pub async fn create(
     let line = Line::new(&home, authorized.user(), origin.address_text(), "hall.create", id.to_string());
     let line = line.after(json!({ "cinema_id": cinema, "name": hall.name, "layout": audited(1, &layout) }));
     let decide = || async {
-        let is_new = store::cinema_of(&app, id).await?.is_none();
-        Ok((if is_new { stored(&hall, layout.clone()).audit(line.clone()) } else { Change::default() }, ()))
+        Ok(match new_id.earlier(&app, "halls").await? {
+            Some(earlier) => (Change::default(), HallId(earlier)),
+            None => (stored(&hall, layout.clone()).audit(line.clone()), id),
+        })
     };
-    records::change(&app, cinema, decide).await?;
-    Ok(created_at(format!("/v1/halls/{id}"), with_etag(StatusCode::CREATED, 1, &hall)))
+    let id = records::change(&app, cinema, decide).await?;
+    Ok(created_at(format!("/v1/halls/{id}"), with_etag(StatusCode::CREATED, 1, &Hall { id, ..hall })))
 }
 
 /// Read a hall with its present layout

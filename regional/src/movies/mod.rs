@@ -2,6 +2,7 @@
 //! through the feed ([`crate::global_feed`]). A film that the feed has not delivered yet is requested from `global` by
 //! id.
 
+mod copies;
 mod http;
 mod lookup;
 mod poster_records;
@@ -16,6 +17,7 @@ use common::authz::Permission;
 use common::routes;
 use utoipa_axum::router::OpenApiRouter;
 
+pub use self::copies::copy_for;
 pub use self::lookup::find;
 use self::poster_records::PosterRecord;
 pub use self::search::with_shows;
@@ -27,7 +29,7 @@ pub const FEATURE: Feature = Feature {
     routes,
     permissions: PERMISSIONS,
     problems: problems::CODES,
-    records: &[kind::<PosterRecord>()],
+    records: &[kind::<PosterRecord>(), kind::<copies::FilmCopies>()],
     ..Feature::NONE
 };
 

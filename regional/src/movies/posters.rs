@@ -113,6 +113,18 @@ pub async fn image(app: &App, region: &RegionName, movie: MovieId) -> Result<Opt
     Ok(row.map_err(db_failed)?.map(|row| row.get(0)))
 }
 
+/// Gives the film `to` the poster that `from` has in this region, unless it has one.
+pub(super) async fn copy(app: &App, region: &RegionName, from: MovieId, to: MovieId) -> Result<(), Problem> {
+    let Some(image) = image(app, region, from).await? else { return Ok(()) };
+    let Some(media_type) = media_type(&image) else { return Ok(()) };
+    let record = PosterRecord { movie_id: to, media_type: media_type.into(), image: BASE64.encode(&image) };
+    let decide = || async {
+        let has_none = urls(app, region, &[to]).await?.is_empty();
+        Ok((if has_none { Change::default().put(record.clone()) } else { Change::default() }, ()))
+    };
+    records::change(app, Owner::Region(region.clone()), decide).await
+}
+
 async fn own_url(app: &App, movie: MovieId) -> Result<Option<String>, Problem> {
     Ok(urls(app, app.region(), &[movie]).await?.remove(&movie))
 }

@@ -5,6 +5,6 @@ use common::ProblemCode;
 pub const CODES: &[ProblemCode] = &[ProblemCode::new(
     "catalogue-unavailable",
     &[503],
-    "The region does not have the film yet and cannot reach the global catalogue. Nothing was done.",
+    "The region cannot reach the global catalogue to read a new film, or to copy those of a cinema that moves. Nothing was done.",
     "Repeat the request after `Retry-After` seconds.",
 )];

@@ -20,7 +20,7 @@ use common::ProblemCode;
 pub use self::adoption::count_unadopted;
 pub use self::change::{Change, change, create};
 pub use self::home::{catch_up, elsewhere, find, home_away, home_of, read};
-pub use self::new_ids::new_id;
+pub use self::new_ids::NewId;
 pub use self::tables::{clear, write, written};
 use crate::app::{App, States};
 use crate::feature::Feature;
@@ -53,7 +53,6 @@ pub fn are_replicated(app: &App) -> bool {
 
 fn state(states: &mut States) {
     states.add(change::Turns::default());
-    states.add(new_ids::NewIds::default());
     states.add(direct::Permits::default());
 }
 

@@ -22,6 +22,6 @@ SELECT d.day, m.*, s.movie_id, s.view->>'title' AS title, s.view->>'hall_name' A
             WHERE shown.starts_at < d.begins) m
        CROSS JOIN LATERAL (SELECT movie_id, starts_at, view FROM shows WHERE id = m.show_id LIMIT 1) s
        LEFT JOIN LATERAL (SELECT id, distributor, details->'external_ids' AS external_ids
-                            FROM movies WHERE id = s.movie_id LIMIT 1) film ON true
+                            FROM movies WHERE id = film_in_cinema($1, s.movie_id) LIMIT 1) film ON true
  WHERE (m.admissions, m.gross, m.tax) <> (0, 0, 0) OR ($4 AND m.took_place)
  ORDER BY title, s.starts_at, m.show_id, d.day, m.code

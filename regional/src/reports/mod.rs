@@ -30,6 +30,7 @@ use tokio_postgres::Row;
 use tokio_postgres::types::ToSql;
 use utoipa_axum::router::OpenApiRouter;
 
+pub use self::returns::pause::pause_returns;
 use crate::app::App;
 use crate::feature::Feature;
 use crate::outage::db_failed;

@@ -49,7 +49,7 @@ SELECT s.movie_id, array_agg(DISTINCT coalesce(p.profile->>'country', '')) AS co
 /// those in `$3`. `$5`: whether the platform's version lets a show store hall name, country and age rating anew.
 ///
 /// A show gets a first age rating only once its cinema states a country. So an upgrade changes no show, and leaves the versions
-/// valid that clients have read.
+/// valid that clients have read. A show does not follow the film of another company.
 const OUTDATED: &str = "
 SELECT s.id, s.cinema_id, s.movie_id, s.hall_id, c.name AS cinema_name, c.time_zone, m.title, m.runtime_min,
        CASE WHEN $5 THEN h.name END AS hall_name,
@@ -59,8 +59,9 @@ SELECT s.id, s.cinema_id, s.movie_id, s.hall_id, c.name AS cinema_name, c.time_z
   LEFT JOIN cinemas c ON c.id = s.cinema_id
   LEFT JOIN cinema_profiles p ON p.cinema_id = s.cinema_id
   LEFT JOIN halls h ON h.id = s.hall_id
-  LEFT JOIN jsonb_to_recordset($4) AS m (id uuid, country text, title text, runtime_min int, age_rating jsonb)
-         ON m.id = s.movie_id AND m.country = coalesce(p.profile->>'country', '')
+  LEFT JOIN cinema_companies o ON o.cinema_id = s.cinema_id
+  LEFT JOIN jsonb_to_recordset($4) AS m (id uuid, company uuid, country text, title text, runtime_min int, age_rating jsonb)
+         ON m.id = s.movie_id AND m.country = coalesce(p.profile->>'country', '') AND (m.company = o.company_id) IS NOT FALSE
  WHERE s.starts_at > now() AND s.status = 'scheduled' AND (s.home = $2 OR s.id = ANY ($3))
    AND (c.name <> s.view->>'cinema_name' OR c.time_zone <> s.view->>'time_zone' OR m.title <> s.view->>'title'
         OR m.runtime_min <> (s.view->>'runtime_min')::int AND s.view->'has_own_runtime' IS NULL
@@ -118,6 +119,7 @@ impl Corrector {
     /// Corrects the shows that this region owns, fits the bookings of its halls, and applies price cards.
     pub(crate) async fn pass(&self) -> anyhow::Result<()> {
         let mut outdated = self.outdated().await?;
+        outdated.extend(super::foreign_films::corrections(&self.app).await?);
         if !records::are_replicated(&self.app) {
             outdated.extend(self.outdated_of_other_regions().await?);
         }
@@ -168,6 +170,7 @@ impl Corrector {
             for country in row.try_get::<_, Vec<&str>>("countries")? {
                 let local = movie.local(Some(country).filter(|country| !country.is_empty()), None);
                 films.push(json!({"id": movie.id.0, "country": country, "title": local.title,
+                    "company": movie.company_id.map(|company| company.0),
                     "runtime_min": movie.runtime_min, "age_rating": local.age_rating}));
             }
         }
@@ -240,6 +243,7 @@ fn facts(row: &Row) -> Result<CorrectableFacts, tokio_postgres::Error> {
         hall_name: row.try_get("hall_name")?,
         country: row.try_get::<_, bool>("knows_country")?.then_some(row.try_get("country")?),
         age_rating: row.try_get::<_, bool>("knows_rating")?.then_some(rating),
+        movie: None,
         read_from: Some((MovieId(row.try_get("movie_id")?), HallId(row.try_get("hall_id")?))),
     })
 }

@@ -7,6 +7,7 @@ mod change;
 mod corrections;
 mod create;
 mod film;
+mod foreign_films;
 mod http;
 mod list;
 mod problems;

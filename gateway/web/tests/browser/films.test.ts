@@ -10,6 +10,7 @@ import { longTest } from './long.ts';
 
 test('a manager adds a film with its German title and a poster, and customers see them', async () => {
   const [cinema, title] = [await newCinema(undefined, undefined, { country: 'DE' }), unique('Salt Roads')];
+  const sister = await newCinema('Sister');
   const page = await visitAs('manager', '/staff/films');
   await workAt(page, cinema);
   const field = (label: string) => page.getByRole('dialog').getByLabel(label, { exact: true });
@@ -31,6 +32,7 @@ test('a manager adds a film with its German title and a poster, and customers se
   await page.getByRole('row', { name: title }).getByText('FSK 12').waitFor();
 
   await press(title);
+  await page.getByRole('note').waitFor();
   const upload = (buffer: Buffer) =>
     page.locator('input[type=file]').setInputFiles({ name: 'poster.png', mimeType: 'image/png', buffer });
   await upload(Buffer.from('<script>alert(1)</script>'));
@@ -58,8 +60,11 @@ test('a manager adds a film with its German title and a poster, and customers se
   await page.getByRole('dialog').locator('.poster image').waitFor({ state: 'detached' });
   await assert.rejects(get(url), /: 404 /);
 
-  // A colleague saves first.
+  await newShow({ film: film!, cinema: sister });
   const colleague = await visitAs('admin', `/staff/films?film=${film!.id}`);
+  await colleague.getByText('A change also affects the programme of').filter({ hasText: sister.name }).waitFor();
+
+  // The colleague saves first.
   await colleague.getByLabel('Genre').fill('Western');
   await colleague.getByRole('button', { name: 'Save film' }).click();
   await colleague.getByRole('dialog').waitFor({ state: 'detached' });

@@ -196,6 +196,7 @@ impl CorrectableFacts {
         let [hall_name, old_hall_name] = field(&self.hall_name, &facts.hall_name);
         let [country, old_country] = field(&self.country, &facts.country);
         let [age_rating, old_age_rating] = field(&self.age_rating, &facts.age_rating);
+        let [movie, old_movie] = field(&self.movie, &facts.movie);
         let now = Self {
             cinema_name,
             time_zone,
@@ -204,6 +205,7 @@ impl CorrectableFacts {
             hall_name,
             country,
             age_rating,
+            movie,
             read_from: None,
         };
         let was = Self {
@@ -214,6 +216,7 @@ impl CorrectableFacts {
             hall_name: old_hall_name,
             country: old_country,
             age_rating: old_age_rating,
+            movie: old_movie,
             read_from: None,
         };
         (now != Self::default()).then_some(FactsCorrection { now, was, starts_at: show.starts_at })

@@ -6,7 +6,7 @@ use types::{AgeRating, CinemaId, Currency, HallId, MovieId, RegionName, ShowId};
 
 use super::details::{ShowDetails, is_default};
 use super::rules::Rules;
-use crate::versions::{ORDERS, PROGRAMME, version_if};
+use crate::versions::{MOVES, ORDERS, PROGRAMME, version_if};
 use crate::{PlanRow, PriceLine, ShowFormat, Terms};
 
 /// Everything that any region needs to sell the show.
@@ -179,6 +179,9 @@ pub struct CorrectableFacts {
     pub country: Option<Option<String>>,
     #[serde(default, deserialize_with = "present", skip_serializing_if = "Option::is_none")]
     pub age_rating: Option<Option<AgeRating>>,
+    /// A copy of the same film, after the cinema has moved to another company. So sales do not prevent it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub movie: Option<MovieId>,
     /// Only in commands: the film and the hall that the data belongs to. The sender reads a copy, so the show may have
     /// others by now.
     #[serde(skip)]
@@ -188,6 +191,7 @@ pub struct CorrectableFacts {
 impl CorrectableFacts {
     pub(crate) fn version(&self) -> u32 {
         version_if(self.hall_name.is_some() || self.country.is_some() || self.age_rating.is_some(), PROGRAMME)
+            .max(version_if(self.movie.is_some(), MOVES))
     }
 }
 

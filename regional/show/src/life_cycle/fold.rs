@@ -70,5 +70,6 @@ impl CorrectableFacts {
         set(&mut facts.hall_name, &self.hall_name);
         set(&mut facts.country, &self.country);
         set(&mut facts.age_rating, &self.age_rating);
+        set(&mut facts.movie, &self.movie);
     }
 }

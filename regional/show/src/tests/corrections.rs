@@ -366,3 +366,21 @@ fn repeating_a_failed_refund_does_not_void_a_free_ticket() {
     assert_eq!(stage.reservation(id).status, ReservationStatus::Paid);
     assert_eq!(stage.seat("B1"), SeatStatus::Sold);
 }
+
+#[test]
+fn a_show_with_sales_takes_the_copy_of_its_film_from_version_4_on() {
+    let mut stage = Stage::new();
+    stage.buy(UserId::new(), &["A3"]);
+    let (original, copy) = (stage.show.plan.facts.movie, types::MovieId::new());
+    let command = || Command::CorrectFacts(CorrectableFacts { movie: Some(copy), ..Default::default() });
+    let decision = stage.execute(command());
+    let Decision::Do(events) = &decision else { panic!("{decision:?}") };
+    let [Event::FactsCorrected(correction)] = &events[..] else { panic!("{events:?}") };
+    assert_eq!(
+        serde_json::json!([correction.was, correction.now]),
+        serde_json::json!([{"movie": original}, {"movie": copy}])
+    );
+    assert_eq!(stage.show.plan.facts.movie, copy);
+    assert_eq!(stage.execute(command()), Decision::Already);
+    assert_eq!(decision.within_version(3), Decision::Refuse(Refusal::UpgradeNotFinished));
+}

@@ -5,7 +5,7 @@ use axum::response::Response;
 use common::authz::Authorized;
 use common::http::{Conditions, Json, OptionalIdempotencyKey, Page, Path, with_etag};
 use common::problem::ProblemDetails;
-use common::{CinemaId, Problem, ReturnScheduleId, clock};
+use common::{CinemaId, Problem, ReturnScheduleId, UserId, clock};
 use http::{HeaderMap, StatusCode};
 use jiff::Timestamp;
 use serde::Serialize;
@@ -16,7 +16,8 @@ use super::schedule::{self, ReturnDays, ReturnFormat, ReturnSettings, ScheduleRe
 use crate::app::App;
 use crate::audit::Line;
 use crate::commands::RequestOrigin;
-use crate::records::{self, Change};
+use crate::creators::{self, Creator};
+use crate::records::{self, Change, NewId};
 use crate::reports::distributor::keep_films_of;
 use crate::reports::period;
 use crate::reports::scope::ReportedCinema;
@@ -43,14 +44,20 @@ pub struct ReturnSchedule {
     next_at: Timestamp,
     /// The days of the last return that the schedule has sent.
     last_sent: Option<ReturnDays>,
+    /// The cinema has moved to another company. No return is due until the schedule is replaced.
+    paused: bool,
     /// Increases with every change of the settings. The `ETag` begins with it.
     version: i64,
+    #[serde(flatten)]
+    creator: Creator,
+    /// Who has last changed the recipients.
+    redirected_by: Option<UserId>,
 }
 
 impl ReturnSchedule {
-    fn of(record: ScheduleRecord, zone: &str) -> Result<Self, Problem> {
+    fn of(record: ScheduleRecord, creator: Creator, zone: &str) -> Result<Self, Problem> {
         let next = record.next();
-        let ScheduleRecord { id, settings, version, last_sent, .. } = record;
+        let ScheduleRecord { id, settings, version, last_sent, is_paused, redirected_by, .. } = record;
         let ReturnSettings { distributor, recipients, weekdays, language, format } = settings;
         let next_at = next.due_at(zone)?;
         Ok(Self {
@@ -63,7 +70,10 @@ impl ReturnSchedule {
             next,
             next_at,
             last_sent,
+            paused: is_paused,
             version,
+            creator,
+            redirected_by,
         })
     }
 }
@@ -103,8 +113,10 @@ pub async fn list(
 ) -> Result<Json<Page<ReturnSchedule>>, Problem> {
     let zone = cinemas::find(&app, id).await?.time_zone;
     let records = schedule::of_cinema(&app, id).await?;
-    let items =
-        records.into_iter().map(|record| ReturnSchedule::of(record, &zone)).collect::<Result<_, _>>()?;
+    let stored = records.iter().map(|record| (record.id.to_string(), record.created_by)).collect();
+    let creators = creators::of(&app, stored).await;
+    let view = |(record, creator)| ReturnSchedule::of(record, creator, &zone);
+    let items = records.into_iter().zip(creators).map(view).collect::<Result<_, _>>()?;
     Ok(Json(Page { items, next_cursor: None }))
 }
 
@@ -134,13 +146,8 @@ pub async fn create(
     let settings = settings.checked()?;
     app.require_version(journals::VERSION)?;
     let content = format!("{cinema} {settings:?}");
-    let id = ReturnScheduleId(records::new_id(
-        &app,
-        authorized.user(),
-        &headers,
-        &content,
-        ReturnScheduleId::new().0,
-    ));
+    let new_id = NewId::of(authorized.user(), &headers, &content, ReturnScheduleId::new().0);
+    let id = ReturnScheduleId(new_id.fresh);
     let today = today(&zone)?;
     let line = line(&app, (&authorized, &origin), "return_schedule.create", (cinema, id))?;
     let line = line.after(settings.for_audit(cinema));
@@ -150,11 +157,15 @@ pub async fn create(
         settings,
         version: 1,
         last_sent: None,
+        created_by: creators::to_store(&app, &authorized),
+        redirected_by: None,
         changed_on: None,
+        is_paused: false,
     };
     let decide = || async {
         let all = schedule::of_cinema(&app, cinema).await?;
-        if let Some(created) = all.iter().find(|schedule| schedule.id == id) {
+        let earlier = new_id.earlier(&app, "return_schedules").await?;
+        if let Some(created) = all.iter().find(|schedule| Some(schedule.id.0) == earlier) {
             return Ok((Change::default(), created.clone()));
         }
         if all.len() >= MAX_SCHEDULES {
@@ -163,7 +174,8 @@ pub async fn create(
         Ok((Change::default().put(new.clone()).audit(line.clone()), new.clone()))
     };
     let created = records::change(&app, cinema, decide).await?;
-    Ok(with_etag(StatusCode::CREATED, created.version, &ReturnSchedule::of(created, &zone)?))
+    let creator = creators::of_one(&app, created.id.to_string(), created.created_by).await;
+    Ok(with_etag(StatusCode::CREATED, created.version, &ReturnSchedule::of(created, creator, &zone)?))
 }
 
 fn today(zone: &str) -> Result<jiff::civil::Date, Problem> {
@@ -172,7 +184,7 @@ fn today(zone: &str) -> Result<jiff::civil::Date, Problem> {
 
 /// Replace a schedule of the distributor's return
 ///
-/// The next return begins on the same day as before.
+/// The next return begins on the same day as before. A paused schedule resumes, with at most the last 31 days.
 #[utoipa::path(
     put, path = "/v1/cinemas/{id}/return-schedules/{schedule}", tag = "reports", operation_id = "replace_return_schedule",
     params(
@@ -197,13 +209,16 @@ pub async fn replace(
     let zone = cinema_for(&app, &authorized, cinema).await?.zone;
     let settings = settings.checked()?;
     let decide = || async {
-        let before = find(&app, cinema, id).await?;
+        let mut before = find(&app, cinema, id).await?;
         conditions.require_version(before.version)?;
-        if before.settings == settings {
+        if before.settings == settings && !before.is_paused {
             return Ok((Change::default(), before));
         }
         let line = line(&app, (&authorized, &origin), "return_schedule.update", (cinema, id))?;
         let line = line.before(before.settings.for_audit(cinema)).after(settings.for_audit(cinema));
+        if before.settings.recipients != settings.recipients {
+            before.redirected_by = creators::to_store(&app, &authorized);
+        }
         let changed_on = if before.settings.weekdays == settings.weekdays {
             before.changed_on
         } else {
@@ -211,10 +226,12 @@ pub async fn replace(
         };
         let after =
             ScheduleRecord { settings: settings.clone(), version: before.version + 1, changed_on, ..before };
+        let after = after.resumed(today(&zone)?);
         Ok((Change::default().put(after.clone()).audit(line), after))
     };
     let changed = records::change(&app, cinema, decide).await?;
-    Ok(with_etag(StatusCode::OK, changed.version, &ReturnSchedule::of(changed, &zone)?))
+    let creator = creators::of_one(&app, changed.id.to_string(), changed.created_by).await;
+    Ok(with_etag(StatusCode::OK, changed.version, &ReturnSchedule::of(changed, creator, &zone)?))
 }
 
 /// Delete a schedule of the distributor's return

@@ -1,6 +1,6 @@
 //! A schedule, its days, and its record in the cinema's journal.
 
-use common::{CinemaId, FieldError, Problem, ReturnScheduleId, email, text};
+use common::{CinemaId, FieldError, Problem, ReturnScheduleId, UserId, email, text};
 use jiff::civil::Date;
 use jiff::{SignedDuration, Timestamp, ToSpan};
 use serde::{Deserialize, Serialize};
@@ -133,6 +133,13 @@ pub struct ScheduleRecord {
     /// The business day on which the weekdays were last changed. No return ends earlier, so a change causes no mails at once.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub changed_on: Option<Date>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub created_by: Option<UserId>,
+    /// Who has last changed the recipients.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub redirected_by: Option<UserId>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_paused: bool,
 }
 
 impl ScheduleRecord {
@@ -206,7 +213,10 @@ mod tests {
             version: 1,
             next_from,
             last_sent: None,
+            created_by: None,
+            redirected_by: None,
             changed_on: None,
+            is_paused: false,
         }
     }
 
@@ -217,6 +227,17 @@ mod tests {
         schedule.changed_on = "2026-10-24".parse().ok();
         let days = schedule.next();
         assert_eq!(format!("{} {}", days.from, days.to), "2026-10-18 2026-10-24");
+    }
+
+    #[test]
+    fn one_return_covers_the_last_month_of_a_pause() {
+        for (today, expected) in
+            [("2026-11-10", "2026-10-22 2026-11-11"), ("2027-11-10", "2027-10-10 2027-11-10")]
+        {
+            let paused = ScheduleRecord { is_paused: true, ..created(&[4], "2026-10-24") };
+            let days = paused.resumed(today.parse().unwrap()).next();
+            assert_eq!(format!("{} {}", days.from, days.to), expected);
+        }
     }
 
     #[test]

@@ -57,7 +57,7 @@ pub async fn pass(app: &App, now: Timestamp) -> anyhow::Result<()> {
 
 fn is_due(here: &RegionName, cinema: &ReportedCinema, schedule: &ScheduleRecord, now: Timestamp) -> bool {
     let grace = if cinema.id.is_home(here) { SignedDuration::ZERO } else { LEFT_TO_HOME };
-    schedule.next().due_at(&cinema.zone).is_ok_and(|due| due + grace <= now)
+    !schedule.is_paused && schedule.next().due_at(&cinema.zone).is_ok_and(|due| due + grace <= now)
 }
 
 /// False: the platform sends no mail.

@@ -156,6 +156,14 @@ const OF_CINEMAS: &[Kind] = &[
     ("till", "SELECT cash FROM tills WHERE cinema_id = $1", |id, row| {
         (id.to_string(), json!({"cash": text(row, "cash")}))
     }),
+    ("till_limits", "SELECT limits FROM till_limits WHERE cinema_id = $1", |id, row| {
+        (id.to_string(), row.get("limits"))
+    }),
+    (
+        "film_copies",
+        "SELECT array_agg(movie_id), array_agg(copy_id) FROM film_copies WHERE cinema_id = $1 GROUP BY cinema_id",
+        film_copies,
+    ),
     ("return_schedule", "SELECT id, schedule FROM return_schedules WHERE cinema_id = $1", |_, row| {
         (common::ReturnScheduleId(row.get("id")).to_string(), row.get("schedule"))
     }),
@@ -188,6 +196,12 @@ fn cinema(id: CinemaId, row: &Row) -> (String, Value) {
         "version": row.get::<_, i64>("version"), "profile": row.get::<_, Option<Value>>("profile"),
     });
     (id.to_string(), value)
+}
+
+fn film_copies(id: CinemaId, row: &Row) -> (String, Value) {
+    let ids =
+        |column: usize| row.get::<_, Vec<uuid::Uuid>>(column).into_iter().map(|id| MovieId(id).to_string());
+    (id.to_string(), ids(0).zip(ids(1)).collect())
 }
 
 fn shift(_: CinemaId, row: &Row) -> (String, Value) {

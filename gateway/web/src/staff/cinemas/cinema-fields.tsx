@@ -136,7 +136,7 @@ export function CinemaFields({ form, present, companies }: Props) {
         {companies.length > 1 && (
           <SelectField
             label={text.company}
-            hint={text.companyHint}
+            hint={present && present.company_id !== form.values.company_id ? text.moveHint : text.companyHint}
             {...field('company_id')}
             options={[CHOOSE, ...companies]}
             required

@@ -12,6 +12,7 @@ import { Confirm, ifMatch } from '../frame/form.tsx';
 import { isAdmin, isManager, isPlanner, isPlannerOfRegion } from '../frame/workplace.ts';
 import { FilmForm } from './film-form.tsx';
 import { FilmPoster } from './film-poster.tsx';
+import { OtherCinemas } from './other-cinemas.tsx';
 
 interface Props {
   /** `undefined` for a new film. */
@@ -43,6 +44,7 @@ export function FilmDialog({ film, cinema, company, onSaved, onPoster, onDeleted
     await call('delete', '/v1/movies/{id}', { path: { id: film.id }, headers: ifMatch(film.version) });
     onDeleted(film);
   };
+  const others = film.company_id && <OtherCinemas film={film.id} company={film.company_id} here={cinema} />;
   const deleteButton = (
     <button type="button" class="button danger" onClick={() => setStep('delete')}>
       {text.delete}
@@ -52,6 +54,7 @@ export function FilmDialog({ film, cinema, company, onSaved, onPoster, onDeleted
     <>
       <Dialog title={film.title} onClose={onClose}>
         <div class="wide-dialog">
+          {(isAdmin() || isOwn) && others}
           {isAdmin() || isOwn ? (
             <FilmForm film={film} cinema={cinema} onSaved={onSaved} actions={deleteButton} />
           ) : (
@@ -74,7 +77,8 @@ export function FilmDialog({ film, cinema, company, onSaved, onPoster, onDeleted
           onConfirm={remove}
           onClose={() => setStep(undefined)}
         >
-          {text.deleteHint}
+          <p>{text.deleteHint}</p>
+          {others}
         </Confirm>
       )}
     </>

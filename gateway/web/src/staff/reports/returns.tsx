@@ -6,6 +6,7 @@ import { once } from '../../api/attempt.ts';
 import { call } from '../../api/client.ts';
 import { now } from '../../api/clock.ts';
 import type { Cinema } from '../../api/types.ts';
+import { creators } from '../../text/creators.ts';
 import { reports } from '../../text/reports.ts';
 import { returns as text } from '../../text/returns.ts';
 import { staff } from '../../text/staff.ts';
@@ -54,6 +55,7 @@ export function Returns({ cinema, today }: { cinema: Cinema; today: string }) {
       </header>
       <p class="hint">{text.lead}</p>
       <Note problem={list.problem} />
+      {list.data?.some(({ paused }) => paused) && <p class="notice">{text.pausedHint}</p>}
       {!!list.data?.length && (
         <Table
           label={text.schedules}
@@ -61,16 +63,17 @@ export function Returns({ cinema, today }: { cinema: Cinema; today: string }) {
         >
           {list.data
             .toSorted((a, b) => a.distributor.localeCompare(b.distributor))
-            .map(({ id, distributor, recipients, weekdays, next, next_at, last_sent }) => (
+            .map(({ id, distributor, recipients, created_by_name, weekdays, next, next_at, last_sent, paused }) => (
               <tr key={id}>
                 <th scope="row">
                   {distributor}
                   <p class="soft">{recipients.join(', ')}</p>
+                  {created_by_name && <p class="soft">{creators.addedBy(created_by_name)}</p>}
                 </th>
                 <td>{weekdays.length === 7 ? text.daily : weekdays.map(weekdayName).join(', ')}</td>
                 <td>
-                  {dayText(addDays(next.to, 1))}{' '}
-                  {now() - Date.parse(next_at) > LATE_MS && <span class="badge warn">{text.late}</span>}
+                  {paused ? <span class="badge warn">{text.paused}</span> : dayText(addDays(next.to, 1))}{' '}
+                  {!paused && now() - Date.parse(next_at) > LATE_MS && <span class="badge warn">{text.late}</span>}
                   <p class="soft">{last_sent ? text.lastSent(daysText(last_sent)) : text.noneSent}</p>
                 </td>
                 <td class="row-actions">

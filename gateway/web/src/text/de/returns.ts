@@ -24,6 +24,8 @@ export const returns: typeof en = {
   file: 'Angehängte Datei',
   tooManySchedules: 'Ein Kino kann 50 Zeitpläne haben. Löschen Sie zuerst einen.',
   next: 'Nächste Abrechnung',
+  paused: 'Pausiert',
+  pausedHint: 'Das Kino hat das Unternehmen gewechselt. Prüfen Sie die Empfänger und speichern Sie, um fortzufahren.',
   late: 'Überfällig',
   lastSent: days => `Zuletzt gesendet: ${days}`,
   noneSent: 'Noch keine gesendet',

@@ -32,6 +32,8 @@ export const setUp: typeof en = {
   cinema: 'Name und Ort',
   name: 'Name',
   company: 'Unternehmen',
+  moveHint:
+    'Der neue Betreiber erhält Kopien der Filme dieses Kinos. Meldungen an Verleiher pausieren, und Geräte müssen neu eingerichtet werden. Prüfen Sie unter Preise den Verkäufer auf Belegen.',
   companyHint: 'Sein Personal arbeitet hier, und sein Konto erhält die Kartenzahlungen.',
   region: 'Region',
   regionHint: 'Wo die Daten des Kinos zu Hause sind. Das lässt sich später nicht ändern.',
@@ -84,6 +86,11 @@ export const setUp: typeof en = {
   tillHint: 'Mit Schichten zählt jeder die Kasse zu Beginn und am Ende.',
   notCertified:
     'Marquee ist kein zertifiziertes Kassensystem. Deutschland, Frankreich und Italien verlangen eines: Fragen Sie Ihre Steuerberatung, bevor Sie dort an der Kasse Geld annehmen.',
+  cardLimit: 'Höchstwert einer Geschenkkarte',
+  cardLimitHint: 'Für jede neue Karte: an der Kasse, in der Verwaltung und online.',
+  noAmount: 'Bitte geben Sie einen Betrag ein.',
+  lockAfter: 'Unbenutzte Kasse sperren nach',
+  lockAfterHint: 'Eine eingerichtete Kasse fragt dann nach der PIN und behält ihren Korb. Bei 0 sperrt sie nie.',
   saveTill: 'Kasse speichern',
   payments: 'Kartenzahlungen',
   simulated:

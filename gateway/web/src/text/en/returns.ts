@@ -24,6 +24,8 @@ export const returns = {
   file: 'Attached file',
   tooManySchedules: 'A cinema can have 50 schedules. Delete one first.',
   next: 'Next return',
+  paused: 'Paused',
+  pausedHint: 'The cinema has changed its company. Check the recipients and save the schedule to resume it.',
   late: 'Overdue',
   lastSent: (days: string) => `Last sent: ${days}`,
   noneSent: 'None sent yet',

@@ -28,6 +28,8 @@ export const setUp = {
   cinema: 'Name and place',
   name: 'Name',
   company: 'Company',
+  moveHint:
+    'The new owner gets copies of this cinema’s films. Returns to distributors pause, and devices must be enrolled again. Check the seller on receipts under Prices.',
   companyHint: 'Its staff work here, and its account gets the card payments.',
   region: 'Region',
   regionHint: 'Where the cinema’s data is at home. It cannot be changed later.',
@@ -79,6 +81,11 @@ export const setUp = {
   tillHint: 'With shifts, each cashier counts the drawer at the start and at the end.',
   notCertified:
     'Marquee is not a certified till. Germany, France and Italy require one: ask your tax adviser before you take money at the counter there.',
+  cardLimit: 'Highest value of a gift card',
+  cardLimitHint: 'For each new card: at the till, in the back office and online.',
+  noAmount: 'Please enter an amount.',
+  lockAfter: 'Lock an idle till after',
+  lockAfterHint: 'An enrolled till then asks for the PIN, and keeps its basket. With 0, it never locks.',
   saveTill: 'Save the till',
   payments: 'Card payments',
   simulated:
