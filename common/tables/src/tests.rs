@@ -124,8 +124,8 @@ fn columns_can_be_assigned() {
         assert_eq!(assigned(bad, None), Err("invalid-request"), "{bad}");
     }
     assert_eq!(rows(&table("name,Preis,Price (EUR)\nA,1,2\n")), ["A 200"]);
-    let report = table("Film,Price (cents),Notes,Name\n").report();
-    assert_eq!(report.warnings, ["these columns are ignored: Film, Price (cents), Notes"]);
+    let report = table("Film,Price (hours),Notes,Name\n").report();
+    assert_eq!(report.warnings, ["these columns are ignored: Film, Price (hours), Notes"]);
 }
 
 #[test]
