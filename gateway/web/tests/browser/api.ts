@@ -44,7 +44,8 @@ async function asAdmin(region?: string): Promise<Record<string, string>> {
     const { username, password } = accountOf('admin', here);
     const grant = { grant_type: 'password', username, password };
     const token = await send<{ access_token: string; expires_in: number }>('/v1/auth/token', grant);
-    session = { authorization: `Bearer ${token.access_token}`, renewAt: Date.now() + (token.expires_in * 1000) / 2 };
+    // Making an owner needs a sign-in of the last five minutes.
+    session = { authorization: `Bearer ${token.access_token}`, renewAt: Date.now() + (token.expires_in * 1000) / 3 };
   }
   return { authorization: session.authorization, ...(region && { 'x-region': region }) };
 }

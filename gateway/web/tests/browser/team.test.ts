@@ -83,6 +83,43 @@ void test('an owner invites somebody who has an account, who joins, reads the lo
   await row(owner, 'Mia left the team.').waitFor();
 });
 
+void test('removing an owner asks for the password, and ends the ticked devices that they added', async () => {
+  const { id: company_id } = await post('/v1/companies', { name: unique('Chain') });
+  const cinema = await newCinema('Apollo', here, { company_id });
+  const roles = [{ role: 'owner', company_id }];
+  const [olga, max] = [await newPerson('Olga', roles), await newPerson('Max', roles)];
+  const devices = `/v1/cinemas/${cinema.id}/devices`;
+  await post(devices, { name: 'Main door', job: 'door' });
+  const leaver = await signIn(await visit('/sign-in?next=/staff/devices'), max);
+  for (const name of ['Foyer', 'Own phone']) {
+    await button(leaver, 'Add a device').click();
+    await field(leaver, 'Name').fill(name);
+    await button(leaver, 'Create code').click();
+    await button(leaver, 'Done').click();
+    await row(leaver, name).getByText('Added by Max').waitFor();
+  }
+
+  const owner = await signIn(await visit('/sign-in?next=/staff/team'), olga);
+  // As for a session of more than five minutes.
+  await owner.route(`**/team/${max.id}`, route =>
+    route.request().postData()?.includes(password)
+      ? route.continue()
+      : route.fulfill({ status: 403, contentType: 'application/problem+json', json: { code: 'password-required' } }),
+  );
+  await button(owner, 'Remove: Max').click();
+  await owner.getByLabel('Own phone').check();
+  assert.equal(await owner.getByRole('dialog').getByRole('checkbox').count(), 2);
+  await inDialog(owner, 'Remove').click();
+  await field(owner, 'Current password').fill(password);
+  await check(owner, 'removing a member');
+  await inDialog(owner, 'Remove').click();
+  await owner.getByText('Removed from the team.').waitFor();
+  assert.deepEqual(
+    (await list<{ name: string }>(devices)).map(({ name }) => name),
+    ['Main door', 'Foyer'],
+  );
+});
+
 void test('an admin adds a company, gives a role, creates a key and changes the rights of a role', async () => {
   const company = unique('Chain');
   const role = `usher-${randomUUID().slice(0, 8)}`;

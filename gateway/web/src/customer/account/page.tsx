@@ -56,7 +56,7 @@ function Account() {
         <Password username={user.email ?? ''} />
       )}
       {!user.guest && <SecondFactor user={user} onChange={show} />}
-      {user.roles.some(({ company_id }) => company_id) && <Teams onLeft={reload} />}
+      {user.roles.some(({ company_id }) => company_id) && <Teams user={user} onLeft={reload} />}
       {/* Turning the second factor on ends the other sessions. */}
       <Sessions key={String(user.second_factor)} />
       <Consents />

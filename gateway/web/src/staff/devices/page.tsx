@@ -8,6 +8,7 @@ import { staff } from '../../text/staff.ts';
 import { Button } from '../../ui/button.tsx';
 import { useLoad } from '../../ui/hooks.ts';
 import { instant } from '../../ui/time.ts';
+import { AddedBy } from '../frame/added-by.tsx';
 import { Confirm } from '../frame/form.tsx';
 import { mountStaff } from '../frame/staff-page.tsx';
 import { Loaded, PageHead, Table } from '../frame/table.tsx';
@@ -46,6 +47,7 @@ function Devices({ id }: { id: string }) {
                     <tr key={device.id}>
                       <td>
                         <strong>{device.name}</strong>
+                        <AddedBy of={device} />
                       </td>
                       <td>{text.jobs[device.job]}</td>
                       <td>

@@ -32,7 +32,9 @@ export function Pins({ id }: { id: string }) {
                       <strong>{name}</strong>
                     </td>
                     <td>
-                      <span class={status === 'active' ? 'badge good' : 'badge warn'}>{text.pinStates[status]}</span>
+                      <span class={status === 'active' ? 'badge good' : 'badge warn'}>
+                        {text.pinStates[pin.ended ? 'ended' : status]}
+                      </span>
                     </td>
                     <td>{instant(set_at)}</td>
                     <td class="row-actions">

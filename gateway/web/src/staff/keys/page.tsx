@@ -9,6 +9,7 @@ import { team } from '../../text/team.ts';
 import { Button } from '../../ui/button.tsx';
 import { useLoad } from '../../ui/hooks.ts';
 import { instant } from '../../ui/time.ts';
+import { AddedBy } from '../frame/added-by.tsx';
 import { Confirm } from '../frame/form.tsx';
 import { mountOffice } from '../frame/staff-page.tsx';
 import { Loaded, PageHead, Table } from '../frame/table.tsx';
@@ -34,6 +35,7 @@ function Row({ apiKey, directory, onRevoke }: { apiKey: Key; directory: Director
     <tr>
       <td>
         <strong>{name}</strong>
+        <AddedBy of={apiKey} />
       </td>
       <td>
         <ul>

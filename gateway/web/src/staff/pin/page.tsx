@@ -45,7 +45,7 @@ mountStaff(staff.pages.pin, function OwnPin({ cinema: { id, name } }) {
       <PageHead title={staff.pages.pin} lead={text.lead(name)} />
       <section class="panel form-page">
         <p class="field" role="status">
-          {pins.data && (own ? text.since(instant(own.set_at)) : text.none)}
+          {pins.data && (own?.ended ? text.ended : own ? text.since(instant(own.set_at)) : text.none)}
         </p>
         <Form form={form} actions={remove}>
           <TextField label={text.pin} hint={text.rule} {...DIGITS} {...form.field('pin')} />

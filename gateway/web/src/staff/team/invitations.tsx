@@ -3,18 +3,19 @@ import { useEffect, useState } from 'preact/hooks';
 import { call } from '../../api/client.ts';
 import { Problem } from '../../api/problem.ts';
 import type { components } from '../../api/schema.d.ts';
+import { useConfirmed } from '../../customer/account/confirmation.tsx';
 import { language as pageLanguage, languages } from '../../text/language.ts';
 import { team } from '../../text/team.ts';
 import { Dialog } from '../../ui/dialog.tsx';
-import { type Loaded, useSubmit } from '../../ui/hooks.ts';
+import type { Loaded } from '../../ui/hooks.ts';
 import { instant } from '../../ui/time.ts';
 import { toast } from '../../ui/toast.tsx';
 import { SelectField, TextField } from '../frame/fields.tsx';
-import { Confirm, Form, invalid, useForm } from '../frame/form.tsx';
+import { Confirm, Form, invalid } from '../frame/form.tsx';
 import { staffProblem } from '../frame/note.tsx';
 import { Table } from '../frame/table.tsx';
 import type { Directory } from './directory.ts';
-import { ACTIONS, Cancel, RowButton } from './parts.tsx';
+import { ACTIONS, Cancel, OwnPassword, RowButton } from './parts.tsx';
 import { explain, firstGrant, type Offer, RoleList, RolesField } from './roles.tsx';
 
 export type Invitation = components['schemas']['Invitation'];
@@ -31,9 +32,11 @@ interface InviteProps {
 }
 
 export function Invite({ company, offer, onSent, onClose }: InviteProps) {
-  const empty = { email: '', roles: [firstGrant(offer)], language: String(pageLanguage) };
-  const form = useForm(empty, async values => {
-    const request = { path: { id: company }, body: { ...values, email: values.email.trim() } };
+  const [email, setEmail] = useState('');
+  const [roles, setRoles] = useState([firstGrant(offer)]);
+  const [language, setLanguage] = useState<string>(pageLanguage);
+  const form = useConfirmed(async proof => {
+    const request = { path: { id: company }, body: { email: email.trim(), roles, language, ...proof } };
     const sent = await call('post', '/v1/companies/{id}/invitations', request).catch((error: unknown) => {
       const code = error instanceof Problem && error.code;
       if (code === 'already-in-team') throw invalid('email', text.isMember);
@@ -47,7 +50,9 @@ export function Invite({ company, offer, onSent, onClose }: InviteProps) {
     <Dialog title={text.invite} onClose={onClose}>
       <Form form={form} submit={text.send} explain={explain} actions={<Cancel onClose={onClose} />}>
         <TextField
-          {...form.field('email')}
+          name="email"
+          value={email}
+          onChange={setEmail}
           label={team.email}
           type="email"
           hint={text.hint}
@@ -55,8 +60,15 @@ export function Invite({ company, offer, onSent, onClose }: InviteProps) {
           required
           maxLength={254}
         />
-        <RolesField {...form.field('roles')} offer={offer} />
-        <SelectField {...form.field('language')} label={text.language} options={Object.entries(languages)} />
+        <RolesField name="roles" value={roles} onChange={setRoles} offer={offer} />
+        <SelectField
+          name="language"
+          value={language}
+          onChange={setLanguage}
+          label={text.language}
+          options={Object.entries(languages)}
+        />
+        <OwnPassword of={form} />
       </Form>
     </Dialog>
   );
@@ -111,11 +123,18 @@ interface RowProps {
 
 function Row({ invitation, directory, onSent, onWithdraw }: RowProps) {
   const { id, company_id, email, roles, status, delivery, invited_by_name, expires_at } = invitation;
-  const { busy, problem, run } = useSubmit(async () => {
+  const [isDismissed, setDismissed] = useState(false);
+  const form = useConfirmed(async body => {
+    setDismissed(false);
     const path = { id: company_id, invitation: id };
-    onSent(await call('post', '/v1/companies/{id}/invitations/{invitation}/resend', { path }));
+    onSent(await call('post', '/v1/companies/{id}/invitations/{invitation}/resend', { path, body }));
     toast(text.sent(email));
   });
+  const { busy, problem, run, isRequired } = form;
+  const dismiss = () => {
+    setDismissed(true);
+    form.setPassword('');
+  };
   const state = status === 'open' ? delivery : status;
   return (
     <tr>
@@ -131,7 +150,14 @@ function Row({ invitation, directory, onSent, onWithdraw }: RowProps) {
           {text.states[state]}
         </span>
         {status === 'open' && <small>{text.until(instant(expires_at))}</small>}
-        {problem && (
+        {isRequired && !isDismissed && (
+          <Dialog title={text.resend} onClose={dismiss}>
+            <Form form={form} submit={text.send} explain={explain} actions={<Cancel onClose={dismiss} />}>
+              <OwnPassword of={form} />
+            </Form>
+          </Dialog>
+        )}
+        {problem && !isRequired && (
           <p class="error" role="alert">
             {explain(problem) ?? staffProblem(problem)}
           </p>

@@ -7,11 +7,11 @@ import { staff } from '../../text/staff.ts';
 import { team } from '../../text/team.ts';
 import { useLoad } from '../../ui/hooks.ts';
 import { toast } from '../../ui/toast.tsx';
-import { Confirm, ifMatch } from '../frame/form.tsx';
 import { Loaded, Table } from '../frame/table.tsx';
 import type { Company } from './directory.ts';
 import { ACTIONS, Factor, ResetFactor, RolesDialog, RowButton } from './parts.tsx';
-import { explain, type Offer, RoleList } from './roles.tsx';
+import { RemoveMember } from './remove-member.tsx';
+import { type Offer, RoleList } from './roles.tsx';
 
 const text = team.members;
 
@@ -70,8 +70,12 @@ export function Members({ company, offer }: { company: Company; offer: Offer }) 
           person={chosen}
           offer={offer}
           field="roles"
-          save={async (roles, headers) => {
-            const saved = await call('put', '/v1/companies/{id}/team/{user}', { path, body: { roles }, headers });
+          save={async (roles, headers, proof) => {
+            const saved = await call('put', '/v1/companies/{id}/team/{user}', {
+              path,
+              body: { roles, ...proof },
+              headers,
+            });
             members.update(list => list.map(member => (member.id === saved.id ? saved : member)));
           }}
           onReload={members.reload}
@@ -79,19 +83,16 @@ export function Members({ company, offer }: { company: Company; offer: Offer }) 
         />
       )}
       {chosen && task?.kind === 'remove' && (
-        <Confirm
-          title={text.removeTitle(chosen.name)}
-          action={staff.form.remove}
-          explain={explain}
-          onConfirm={async () => {
-            await call('delete', '/v1/companies/{id}/team/{user}', { path, headers: ifMatch(chosen.version) });
+        <RemoveMember
+          company={id}
+          member={chosen}
+          onClose={isRemoved => {
+            close();
+            if (!isRemoved) return;
             members.update(list => list.filter(member => member.id !== chosen.id));
             toast(text.removed);
           }}
-          onClose={close}
-        >
-          {text.removeHint}
-        </Confirm>
+        />
       )}
       {chosen && task?.kind === 'reset' && (
         <ResetFactor

@@ -1,7 +1,7 @@
 // What the pages about people and their rights share.
 
 import type { ComponentChildren } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 
 import type { Problem } from '../../api/problem.ts';
 import { type Confirmation, useConfirmed } from '../../customer/account/confirmation.tsx';
@@ -14,7 +14,7 @@ import { type Loaded, useSubmit } from '../../ui/hooks.ts';
 import { ProblemNote } from '../../ui/problem.tsx';
 import { toast } from '../../ui/toast.tsx';
 import { TextField } from '../frame/fields.tsx';
-import { Form, ifMatch, useForm } from '../frame/form.tsx';
+import { Form, ifMatch } from '../frame/form.tsx';
 import type { Grant } from './directory.ts';
 import { explain, type Offer, RolesField } from './roles.tsx';
 
@@ -74,7 +74,7 @@ interface RolesProps {
   offer: Offer;
   /** As in `RolesField`. */
   field: string;
-  save: (roles: Grant[], headers: Record<string, string>) => Promise<unknown>;
+  save: (roles: Grant[], headers: Record<string, string>, proof: { current_password?: string }) => Promise<unknown>;
   onReload: () => Promise<unknown>;
   onClose: () => void;
 }
@@ -86,14 +86,16 @@ export const RolesDialog = (props: RolesProps) => (
 );
 
 function RolesForm({ person, offer, field, save, onReload, onClose }: RolesProps) {
-  const form = useForm({ roles: person.roles }, async ({ roles }) => {
-    await save(roles, ifMatch(person.version));
+  const [roles, setRoles] = useState(person.roles);
+  const form = useConfirmed(async proof => {
+    await save(roles, ifMatch(person.version), proof);
     toast(staff.form.saved);
     onClose();
   });
   return (
     <Form form={form} onReload={onReload} explain={explain} actions={<Cancel onClose={onClose} />}>
-      <RolesField {...form.field('roles')} name={field} offer={offer} />
+      <RolesField name={field} value={roles} onChange={setRoles} offer={offer} />
+      <OwnPassword of={form} />
     </Form>
   );
 }

@@ -1,36 +1,44 @@
-// All accounts of the platform, for admins: their roles, disabling them, and resetting a second factor.
+// All accounts of the platform, for admins: their roles, disabling them, resetting a second factor, export and erasure.
 
 import { useState } from 'preact/hooks';
 
 import { call } from '../../api/client.ts';
 import { visitor } from '../../api/session.ts';
 import type { User } from '../../api/types.ts';
+import { needsPassword } from '../../customer/account/refusal.ts';
+import { people } from '../../text/people.ts';
 import { roleName } from '../../text/roles.ts';
 import { staff } from '../../text/staff.ts';
 import { team } from '../../text/team.ts';
 import { Button } from '../../ui/button.tsx';
 import { useLoad } from '../../ui/hooks.ts';
 import { SelectField, TextField } from '../frame/fields.tsx';
-import { Confirm } from '../frame/form.tsx';
+import { Confirm, invalid } from '../frame/form.tsx';
 import { mountOffice } from '../frame/staff-page.tsx';
 import { Loaded, PageHead, Table } from '../frame/table.tsx';
 import { type Directory, loadPlatform, type Platform } from '../team/directory.ts';
 import { ACTIONS, Factor, More, type Page, ResetFactor, RolesDialog, RowButton } from '../team/parts.tsx';
 import { explain, platformOffer, RoleList } from '../team/roles.tsx';
+import { PersonDialog, type PersonTask } from './person.tsx';
 
 const text = team.users;
 const title = staff.pages.users;
 
+/** The request for an account's roles has no place for a password. */
+function withoutPassword(error: unknown): never {
+  throw needsPassword(error) ? invalid('', team.signInAgain) : error;
+}
+
 type Task = 'roles' | 'access' | 'reset';
 
-function Users({ platform }: { platform: Platform }) {
+function Users({ platform, erasures }: { platform: Platform; erasures: number }) {
   const [typed, setTyped] = useState('');
   const [filter, setFilter] = useState({ q: '', role: '' });
   const load = (cursor?: string): Promise<Page<User>> =>
     call('get', '/v1/users', {
       query: { q: filter.q || undefined, role: filter.role || undefined, limit: 50, cursor },
     });
-  const users = useLoad(() => load(), [filter]);
+  const users = useLoad(() => load(), [filter, erasures]);
   const [task, setTask] = useState<{ kind: Task; id: string }>();
   const chosen = users.data?.items.find(({ id }) => id === task?.id);
   const path = { id: task?.id ?? '' };
@@ -84,7 +92,9 @@ function Users({ platform }: { platform: Platform }) {
           person={chosen}
           offer={platformOffer(platform)}
           field=""
-          save={async (body, headers) => show(await call('put', '/v1/users/{id}/roles', { path, body, headers }))}
+          save={async (body, headers) =>
+            show(await call('put', '/v1/users/{id}/roles', { path, body, headers }).catch(withoutPassword))
+          }
           onReload={refresh}
           onClose={close}
         />
@@ -153,10 +163,18 @@ function Row({ user, directory, onTask }: { user: User; directory: Directory; on
 
 mountOffice(title, function Accounts({ cinemas }) {
   const loaded = useLoad(() => loadPlatform(cinemas));
+  const [task, setTask] = useState<PersonTask>();
+  const [erasures, setErasures] = useState(0);
   return (
     <>
-      <PageHead title={title} lead={text.lead} />
-      <Loaded of={loaded}>{platform => <Users platform={platform} />}</Loaded>
+      <PageHead title={title} lead={text.lead}>
+        <Button onClick={() => setTask('export')}>{people.export.title}</Button>
+        <Button onClick={() => setTask('erase')}>{people.erase.title}</Button>
+      </PageHead>
+      {task && (
+        <PersonDialog task={task} onErased={() => setErasures(erasures + 1)} onClose={() => setTask(undefined)} />
+      )}
+      <Loaded of={loaded}>{platform => <Users platform={platform} erasures={erasures} />}</Loaded>
     </>
   );
 });

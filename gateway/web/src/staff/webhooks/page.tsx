@@ -10,6 +10,7 @@ import { team } from '../../text/team.ts';
 import { webhooks as text } from '../../text/webhooks.ts';
 import { Button } from '../../ui/button.tsx';
 import { useLoad } from '../../ui/hooks.ts';
+import { AddedBy } from '../frame/added-by.tsx';
 import { mountOffice, NoCinema } from '../frame/staff-page.tsx';
 import { Loaded, PageHead, Table } from '../frame/table.tsx';
 import { AddEndpoint } from './dialogs.tsx';
@@ -26,6 +27,7 @@ const Row = ({ endpoint, cinemas }: { endpoint: Endpoint; cinemas: Cinema[] }) =
         <strong>{nameOf(endpoint)}</strong>
       </a>
       <small>{endpoint.url}</small>
+      <AddedBy of={endpoint} />
     </td>
     <td>
       {endpoint.event_types.length ? text.someEvents(endpoint.event_types.length) : text.allEvents}

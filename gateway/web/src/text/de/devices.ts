@@ -25,13 +25,20 @@ export const devices: typeof en = {
   pinsLead: 'Alle im Team wählen ihre eigene:',
   chosenAt: 'Gewählt',
   formerMember: 'Ehemaliges Mitglied',
-  pinStates: { active: 'Gültig', paused: 'Nach Fehlversuchen pausiert', void: 'Darf hier nicht verkaufen' },
+  pinStates: {
+    active: 'Gültig',
+    paused: 'Nach Fehlversuchen pausiert',
+    ended: 'Beendet; neue PIN nötig',
+    void: 'Darf hier nicht verkaufen',
+  },
   remove: 'PIN entfernen',
   removeTitle: name => `PIN von ${name} entfernen?`,
   removeHint: 'Die Person wird an allen Kassen abgemeldet. Mitglieder des Teams können eine neue PIN wählen.',
   own: {
     lead: cinema => `Damit melden Sie sich an den eingerichteten Kassen von ${cinema} an.`,
     none: 'Sie haben in diesem Kino keine PIN.',
+    ended:
+      'Ihre PIN gilt nicht mehr, weil Ihr Konto überall abgemeldet wurde, etwa durch ein neues Passwort. Wählen Sie eine neue.',
     since: time => `Sie haben eine PIN, gewählt am ${time}.`,
     pin: 'Neue PIN',
     again: 'PIN wiederholen',

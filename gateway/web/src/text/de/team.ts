@@ -43,6 +43,17 @@ export const team: typeof en = {
     removeHint: 'Die Rollen in diesem Unternehmen enden binnen Sekunden. Das Konto bleibt.',
     removed: 'Aus dem Team entfernt.',
   },
+  added: {
+    title: 'Von dieser Person angelegt oder umgeleitet',
+    hint: 'Das bleibt in Betrieb. Kreuzen Sie an, was ebenfalls enden soll.',
+    ownHint: 'Das bleibt in Betrieb.',
+    none: 'Diese Person hat kein Gerät, keinen Webhook und keinen Versandplan angelegt.',
+    incomplete: 'Die Liste ist vielleicht unvollständig. Prüfen Sie Geräte, Webhooks und Versandpläne später.',
+    keys: names => `Diese API-Schlüssel gelten hier dann nicht mehr: ${names}.`,
+    kinds: { till: 'Kasse', door: 'Scanner', webhook: 'Webhook', schedule: 'Abrechnung per E-Mail' },
+  },
+  signInAgain:
+    'Um hier Inhaber zu ernennen oder zu entfernen, melden Sie sich zuerst neu an. Die Seite Team fragt stattdessen nach Ihrem Passwort.',
   invitations: {
     title: 'Offene Einladungen',
     invite: 'Jemanden einladen',

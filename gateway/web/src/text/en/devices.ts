@@ -22,13 +22,20 @@ export const devices = {
   pinsLead: 'Everyone in the team chooses their own:',
   chosenAt: 'Chosen',
   formerMember: 'Former member',
-  pinStates: { active: 'Works', paused: 'Paused after wrong attempts', void: 'No right to sell here' },
+  pinStates: {
+    active: 'Works',
+    paused: 'Paused after wrong attempts',
+    ended: 'Ended; needs a new one',
+    void: 'No right to sell here',
+  },
   remove: 'Remove PIN',
   removeTitle: (name: string) => `Remove the PIN of ${name}?`,
   removeHint: 'This signs the person out of all tills. Members of the team can choose a new PIN.',
   own: {
     lead: (cinema: string) => `It signs you in at the enrolled tills of ${cinema}.`,
     none: 'You have no PIN in this cinema.',
+    ended:
+      'Your PIN ended when your account was signed out everywhere, for example by a new password. Choose a new one.',
     since: (time: string) => `You have a PIN, chosen ${time}.`,
     pin: 'New PIN',
     again: 'Repeat the PIN',

@@ -43,6 +43,16 @@ export const team = {
     removeHint: 'Their roles in this company end within seconds. The account stays.',
     removed: 'Removed from the team.',
   },
+  added: {
+    title: 'Added or redirected by this person',
+    hint: 'These keep working. Tick those that should end too.',
+    ownHint: 'These keep working.',
+    none: 'No device, webhook or schedule was added by this person.',
+    incomplete: 'This list may be incomplete. Check the devices, webhooks and schedules later.',
+    keys: (names: string) => `These API keys stop working here: ${names}.`,
+    kinds: { till: 'Till', door: 'Scanner', webhook: 'Webhook', schedule: 'Return by mail' },
+  },
+  signInAgain: 'To make or remove an owner here, sign in again first. The page Team asks for your password instead.',
   invitations: {
     title: 'Open invitations',
     invite: 'Invite a colleague',

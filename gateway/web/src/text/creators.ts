@@ -1,0 +1,1 @@
+export { creators } from './en/creators.ts';

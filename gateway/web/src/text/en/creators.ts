@@ -1,0 +1,3 @@
+export const creators = {
+  addedBy: (name: string) => `Added by ${name}`,
+};
