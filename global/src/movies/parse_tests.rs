@@ -172,7 +172,7 @@ fn runtimes_are_minutes_or_unknown() {
     let runtime = |text: &str| one(&format!("X,,{text},,,,,,,")).facts.map(|f| f.runtime_min);
     assert_eq!(runtime("95"), Ok(Some(95)));
     assert_eq!(runtime("95.0"), Ok(Some(95)));
-    for unknown in ["0", "-", "n/a", "N/A", "?"] {
+    for unknown in ["0", "-", "n/a", "N/A", "?", "NaN"] {
         assert_eq!(runtime(unknown), Ok(None), "{unknown}");
     }
     for (text, minutes) in [
@@ -189,7 +189,7 @@ fn runtimes_are_minutes_or_unknown() {
     ] {
         assert_eq!(runtime(text), Ok(Some(minutes)), "{text}");
     }
-    for bad in ["95.5", "99999999999", "NaN", "1:75", "2 reels", "min", "1 min 2 h"] {
+    for bad in ["95.5", "99999999999", "inf", "1:75", "2 reels", "min", "1 min 2 h"] {
         assert_eq!(runtime(bad).unwrap_err().code, "bad-runtime", "{bad}");
     }
     for bad in ["-5", "5000"] {
