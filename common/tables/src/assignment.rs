@@ -139,24 +139,27 @@ impl Assignment {
         }
     }
 
+    /// An empty column gets its field only after all others, and not if the field may be absent.
     fn follow_names(&mut self) {
-        for (column, field) in self.layout.map_or(&[][..], |layout| layout.columns) {
-            for at in 0..self.names.len() {
-                if !is_named(&self.names[at].key, column) {
-                    continue;
-                }
-                // An empty column leaves its field to the next one.
-                let is_filled = !self.samples[at].distinct.is_empty();
-                let field = self.fields.iter().find(|known| known.name == *field);
-                self.assigned[at] = field.filter(|field| {
-                    (is_filled || field.kind == Kind::Amount) && self.column_of(field).is_none()
-                });
-                self.settled[at] = true;
-            }
-        }
+        let listed = self.layout.map_or(&[][..], |layout| layout.columns);
+        self.follow_layout(|sample, field| !sample.distinct.is_empty() || field.kind == Kind::Amount);
         let (samples, settled) = (&self.samples, &self.settled);
         let fits = |at: usize, field: &Field| (!settled[at]).then(|| samples[at].fits(field));
         columns::assign(&self.names, self.fields, &mut self.assigned, fits);
+        self.follow_layout(|_, field| !listed.contains(&("", field.name)));
+    }
+
+    fn follow_layout(&mut self, is_due: impl Fn(&Sample, &Field) -> bool) {
+        for (column, field) in self.layout.map_or(&[][..], |layout| layout.columns) {
+            let field = self.fields.iter().find(|known| known.name == *field);
+            for at in 0..self.names.len() {
+                if self.assigned[at].is_none() && is_named(&self.names[at].key, column) {
+                    self.assigned[at] = field
+                        .filter(|field| is_due(&self.samples[at], field) && self.column_of(field).is_none());
+                    self.settled[at] = true;
+                }
+            }
+        }
     }
 
     fn is_suspect(&self, at: usize, field: &Field) -> bool {

@@ -55,6 +55,8 @@ fn the_specific_column_wins_and_equal_rivals_are_a_question() {
         ("code,Value,Amount\nA,50,12", "", "open-question which-column.balance"),
         ("code,Value,Amount\nA,50,12", "which-column.balance:3", "1200"),
         ("code,Value,Still left\nA,50,12", "", "open-question which-column.balance"),
+        ("Till ID,Amount\n,12", "", "1200"),
+        ("code,Value (cents)\nA,2.5E+03", "", "2500"),
         ("Till ID,Value,Amount\nA,50,12", "", "1200"),
     ]);
 }

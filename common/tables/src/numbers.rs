@@ -73,7 +73,7 @@ impl Written {
     pub fn as_minor(&self, mark: char) -> Option<i64> {
         let (whole, decimals) = self.parts(mark)?;
         let minor: i64 =
-            whole.parse().ok().filter(|_| matches!(decimals, "" | "0") && self.unit.is_empty())?;
+            whole.parse().ok().filter(|_| matches!(decimals, "" | "0" | "0000") && self.unit.is_empty())?;
         Some(if self.is_negative { -minor } else { minor })
     }
 

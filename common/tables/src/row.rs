@@ -222,7 +222,9 @@ impl Row {
                 _ => Ok(()),
             }
         })?;
-        self.read(field, ("bad-amount", "write it as 1234.50"), |text, place, cell| {
+        let is_minor = self.place(field).is_some_and(|place| place.name.has_minor_unit());
+        let advice = if is_minor { "write only its digits" } else { "write it as 1234.50" };
+        self.read(field, ("bad-amount", advice), |text, place, cell| {
             let written = Written::new(text).ok_or("is not an amount")?;
             let mark = match (written.marks().as_slice(), place.decimal_mark) {
                 _ if cell.is_number => '.',
@@ -231,7 +233,7 @@ impl Row {
                 (_, Some(mark)) => mark,
                 (_, None) => return Err("may have decimals or thousands".into()),
             };
-            if place.name.has_minor_unit() {
+            if is_minor {
                 return written
                     .as_minor(mark)
                     .ok_or_else(|| "is no number of cents, as its column says".into());

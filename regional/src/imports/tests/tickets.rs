@@ -107,6 +107,8 @@ async fn whole_exports_are_read_as_they_are() {
     let path = format!("tickets?answers=which-show:{}", planned["rows"][1]["id"].as_str().unwrap());
     assert_eq!(order(&house, &house.import(&path, pretix).await, 0).await["contact_name"], "Cy Example");
 
+    let phrase = format!("barcode,start,Seats\nP,{free},2 adults");
+    assert_eq!(outcomes(&house.import("tickets", &phrase).await), ["bad-number"]);
     for (file, answer, tickets) in [
         (
             format!("barcode,start,order,Number of tickets\nA,{free},7,2\nB,{free},7,2"),

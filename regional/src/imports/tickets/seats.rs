@@ -31,6 +31,14 @@ pub fn of(row: &Row, is_free_seating: bool) -> Result<Vec<Option<String>>, LeftO
     // Beside a seat, `Number of tickets` is often that of the whole order.
     let is_of_order = !seats.is_empty() && row.tier("quantity") == Some(Tier::General);
     let quantity = if is_of_order { None } else { row.integer("quantity")?.or(counted) };
+    let is_phrase = |seat: &String| seat.starts_with(|c: char| c.is_ascii_digit()) && seat.contains(' ');
+    if is_free_seating
+        && quantity.is_none()
+        && row.column_has("seat", &PLURALS)
+        && seats.iter().any(is_phrase)
+    {
+        return Err(LeftOut::refused("bad-number", "write the number of seats without other words"));
+    }
     let count =
         quantity.map_or(seats.len().max(1), |quantity| usize::try_from(quantity.unsigned_abs()).unwrap_or(0));
     if !(1..=MAX_TICKETS).contains(&count) {
@@ -77,6 +85,8 @@ fn names(row: &str, items: &[String]) -> Vec<String> {
     let (mut row, mut seats) = (shortened(row, 40), Vec::new());
     for item in items {
         let text = shortened(item, 400).replace('–', "-").replace(" - ", "-");
+        // A program has saved the number 7 as `7.0`.
+        let text = text.strip_suffix(".0").unwrap_or(&text);
         let words = text.split([' ', ':', '+', '&', '/']).filter(|word| !["", "and", "und"].contains(word));
         let mut words: Vec<&str> = words.collect();
         if words.len() >= 2 && ROW_WORDS.contains(&fold(words[0]).as_str()) {
@@ -109,6 +119,7 @@ mod tests {
             ("", "Reihe 5 Plätze 5-6, 9", "5-5,5-6,5-9"),
             ("", "E2 – E4", "E2,E3,E4"),
             ("", "E6 E7 & F1", "E6,E7,F1"),
+            ("C", "7.0", "C-7"),
             ("C", "2-3", "C-2,C-3"),
             ("2", "2-4, 2/5, 2", "2-4,2/5,2-2"),
             ("", "2-4, E2-4, a 07, E4-F6, E4-E2, Box 1", "2-4,E2-4,a 07,E4-F6,E4-E2,Box 1"),
