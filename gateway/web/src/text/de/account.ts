@@ -50,7 +50,7 @@ export const account: typeof en = {
   end: 'Abmelden',
   deletion: 'Konto löschen',
   deletionHint:
-    'Ihre persönlichen Daten werden sofort gelöscht. Bezahlte Tickets bleiben gültig; speichern Sie sie vorher.',
+    'Ihre persönlichen Daten werden sofort gelöscht. Bei bestätigter Adresse gilt das auch für Ihre Käufe als Gast. Bezahlte Tickets bleiben gültig; speichern Sie sie vorher.',
   delete: 'Mein Konto löschen',
   deleteTitle: 'Konto löschen?',
   keep: 'Behalten',
@@ -58,7 +58,8 @@ export const account: typeof en = {
     'invalid-credentials': 'Adresse oder Passwort stimmen nicht.',
     'account-changed': 'Das Konto wurde gleichzeitig geändert. Bitte versuchen Sie es noch einmal.',
     'account-disabled': 'Dieses Konto ist gesperrt.',
-    'email-taken': 'Mit dieser Adresse gibt es schon ein Konto. Bitte melden Sie sich an.',
+    'email-taken':
+      'Mit dieser Adresse gibt es schon ein Konto. Bitte melden Sie sich an oder setzen Sie das Passwort zurück.',
     'invalid-mail-token': 'Dieser Link wurde schon benutzt oder ist zu alt. Bitte fordern Sie einen neuen an.',
     'invalid-phone-code': 'Der Code ist falsch oder zu alt.',
     'last-admin': 'Das ist das letzte Administratorkonto, es kann nicht gelöscht werden.',

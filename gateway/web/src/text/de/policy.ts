@@ -62,6 +62,8 @@ export const policy: typeof en = {
     'user:read': 'Alle Konten sehen',
     'user:disable': 'Konten sperren',
     'user:roles': 'Jedem Konto Rollen geben',
+    'user:export': 'Daten einer Person exportieren',
+    'user:erase': 'Eine Person löschen',
     'user:reset_second_factor': 'Zweite Faktoren zurücksetzen',
     'voter:write': 'Voter ändern und Upgrades abschließen',
     'webhook:read': 'Webhooks und ihre Zustellungen sehen',

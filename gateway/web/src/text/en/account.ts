@@ -47,7 +47,8 @@ export const account = {
   thisDevice: 'this device',
   end: 'Sign out',
   deletion: 'Delete the account',
-  deletionHint: 'Your personal data are deleted at once. Paid tickets stay valid; save them first.',
+  deletionHint:
+    'Your personal data are deleted at once. If you have confirmed your address, so are those of your purchases as a guest. Paid tickets stay valid; save them first.',
   delete: 'Delete my account',
   deleteTitle: 'Delete your account?',
   keep: 'Keep it',
@@ -55,7 +56,7 @@ export const account = {
     'invalid-credentials': 'The address or the password is wrong.',
     'account-changed': 'The account was changed at the same time. Please try again.',
     'account-disabled': 'This account is disabled.',
-    'email-taken': 'There is an account with this address already. Please sign in.',
+    'email-taken': 'There is an account with this address already. Please sign in, or reset the password.',
     'invalid-mail-token': 'This link was already used or is too old. Please ask for a new one.',
     'invalid-phone-code': 'The code is wrong or too old.',
     'last-admin': 'This is the last administrator’s account, so it cannot be deleted.',

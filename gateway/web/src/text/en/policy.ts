@@ -62,6 +62,8 @@ export const policy = {
     'user:read': 'See all accounts',
     'user:disable': 'Disable accounts',
     'user:roles': 'Give roles to any account',
+    'user:export': 'Export a person’s data',
+    'user:erase': 'Erase a person',
     'user:reset_second_factor': 'Reset second factors',
     'voter:write': 'Change voters and finish upgrades',
     'webhook:read': 'See webhooks and their deliveries',

@@ -47,7 +47,7 @@ export const account: typeof en = {
   end: 'Déconnecter',
   deletion: 'Suppression du compte',
   deletionHint:
-    'Vos données personnelles sont aussitôt supprimées. Les billets payés restent valables\u00a0: enregistrez-les d’abord.',
+    'Vos données personnelles sont aussitôt supprimées. Si votre adresse est confirmée, celles de vos achats sans compte aussi. Les billets payés restent valables\u00a0: enregistrez-les d’abord.',
   delete: 'Supprimer mon compte',
   deleteTitle: 'Supprimer votre compte\u00a0?',
   keep: 'Le garder',
@@ -55,7 +55,7 @@ export const account: typeof en = {
     'invalid-credentials': 'Adresse ou mot de passe incorrect.',
     'account-changed': 'Le compte a été modifié entre-temps. Réessayez.',
     'account-disabled': 'Ce compte est désactivé.',
-    'email-taken': 'Un compte utilise déjà cette adresse. Connectez-vous.',
+    'email-taken': 'Un compte utilise déjà cette adresse. Connectez-vous ou réinitialisez le mot de passe.',
     'invalid-mail-token': 'Lien déjà utilisé ou expiré. Demandez-en un nouveau.',
     'invalid-phone-code': 'Code incorrect ou expiré.',
     'last-admin': 'Le compte du dernier administrateur ne peut pas être supprimé.',

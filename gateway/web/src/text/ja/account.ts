@@ -46,7 +46,8 @@ export const account: typeof en = {
   thisDevice: 'この端末',
   end: 'ログアウト',
   deletion: 'アカウントの削除',
-  deletionHint: '個人情報はすぐに削除されます。購入済みのチケットは有効ですので、先に保存してください。',
+  deletionHint:
+    '個人情報はすぐに削除されます。アドレスが確認済みの場合、ゲスト購入時の情報も削除されます。購入済みのチケットは有効ですので、先に保存してください。',
   delete: 'アカウントを削除',
   deleteTitle: 'アカウントを削除しますか？',
   keep: '削除しない',
@@ -54,7 +55,7 @@ export const account: typeof en = {
     'invalid-credentials': 'アドレスまたはパスワードが違います。',
     'account-changed': 'アカウントが同時に変更されました。再度お試しください。',
     'account-disabled': 'このアカウントは利用停止中です。',
-    'email-taken': '登録済みのアドレスです。ログインしてください。',
+    'email-taken': '登録済みのアドレスです。ログインするか、パスワードを再設定してください。',
     'invalid-mail-token': 'リンクは使用済みか期限切れです。再発行してください。',
     'invalid-phone-code': 'コードが違うか、期限切れです。',
     'last-admin': '最後の管理者は削除できません。',

@@ -46,7 +46,8 @@ export const account: typeof en = {
   thisDevice: 'to urządzenie',
   end: 'Wyloguj',
   deletion: 'Usunięcie konta',
-  deletionHint: 'Dane osobowe usuniemy od razu. Opłacone bilety pozostaną ważne; najpierw je zapisz.',
+  deletionHint:
+    'Dane osobowe usuniemy od razu. Jeśli adres jest potwierdzony, także te z zakupów bez konta. Opłacone bilety pozostaną ważne; najpierw je zapisz.',
   delete: 'Usuń moje konto',
   deleteTitle: 'Usunąć konto?',
   keep: 'Zachowaj',
@@ -54,7 +55,7 @@ export const account: typeof en = {
     'invalid-credentials': 'Nieprawidłowy adres lub hasło.',
     'account-changed': 'Konto właśnie się zmieniło. Spróbuj ponownie.',
     'account-disabled': 'To konto jest zablokowane.',
-    'email-taken': 'Konto z tym adresem już istnieje. Zaloguj się.',
+    'email-taken': 'Konto z tym adresem już istnieje. Zaloguj się lub zresetuj hasło.',
     'invalid-mail-token': 'Link został użyty lub wygasł. Poproś o nowy.',
     'invalid-phone-code': 'Kod jest błędny lub wygasł.',
     'last-admin': 'Nie można usunąć konta ostatniego administratora.',
