@@ -11,6 +11,7 @@ pub mod boottime;
 pub mod brand;
 pub mod catalogue;
 pub mod config;
+pub mod data_grant;
 pub mod email;
 pub mod events;
 pub mod feed;

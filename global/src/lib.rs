@@ -140,7 +140,7 @@ async fn serve(config: Config, needs: [Dependency; 3], stop: CancellationToken) 
     }
 
     let feed = feed::server::Server { feed: app.feed.clone(), tls: tls.clone(), stop: inner.clone() };
-    let audit = audit::regions::Server { pool: app.pool.clone(), tls: tls.clone() };
+    let audit = audit::regions::Server { app: app.clone(), tls: tls.clone() };
     let guests = accounts::guests::adoption::Server { app: app.clone(), tls: tls.clone() };
     let notices = notices::server::Server { app: app.clone(), tls: tls.clone(), mail_enabled, sms_enabled };
     let incoming = tls.incoming(TcpIncoming::from(grpc_listener).with_nodelay(Some(true)));

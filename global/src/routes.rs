@@ -12,7 +12,7 @@ use utoipa::openapi::OpenApi;
 use utoipa_axum::router::OpenApiRouter;
 
 use crate::accounts::{
-    api_keys, auth, consents, email, first_admin, guests, me, own_data, password, phone, recover,
+    api_keys, auth, consents, email, first_admin, guests, me, own_data, password, people, phone, recover,
     second_factor, sessions, token, users,
 };
 use crate::app::App;
@@ -65,6 +65,8 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/me/data", SignedIn),
     ("GET", "/v1/me/teams", SignedIn),
     ("DELETE", "/v1/me/teams/{id}", SignedIn),
+    ("POST", "/v1/people/export", Role("user", "export")),
+    ("POST", "/v1/people/erase", Role("user", "erase")),
     ("GET", "/v1/users", Role("user", "read")),
     ("GET", "/v1/users/{id}", Role("user", "read")),
     ("POST", "/v1/users/{id}/disable", Role("user", "disable")),
@@ -140,6 +142,8 @@ fn documented() -> OpenApiRouter<App> {
         .routes(routes!(second_factor::own::renew))
         .routes(routes!(second_factor::own::disable))
         .routes(routes!(second_factor::reset::reset))
+        .routes(routes!(people::http::export))
+        .routes(routes!(people::http::erase))
         .routes(routes!(users::list))
         .routes(routes!(users::get))
         .routes(routes!(users::disable))

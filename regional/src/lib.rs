@@ -20,6 +20,7 @@ mod commands;
 pub mod companies;
 pub mod config;
 mod contacts;
+mod creators;
 mod devices;
 mod door;
 mod events;

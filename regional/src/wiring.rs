@@ -71,6 +71,7 @@ pub fn app(deps: AppDeps, ticket_key: SigningKey) -> App {
     states.add(Kinds(FEATURES.iter().flat_map(|feature| feature.records).copied().collect()));
     states.add(Catalogue::new([common::shared_problem_codes(), problem_codes()].concat()));
     states.add(cinemas::SetUp(shifts::set_up_till));
+    states.add::<cinemas::OnMove>(reports::pause_returns);
     states.add::<payments::MeansOf>(means::of);
     states.add(tickets::Wallets::new(&deps.config.wallet));
     states.add(tickets::TicketKeys::new(deps.config.issuer.clone(), ticket_key, deps.engine.view.clone()));

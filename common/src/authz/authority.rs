@@ -7,7 +7,7 @@ use std::sync::{Arc, OnceLock, RwLock};
 use arc_swap::{ArcSwap, ArcSwapOption};
 use jiff::Timestamp;
 
-use super::claims::{Actor, RoleGrant};
+use super::claims::{Actor, Claims, RoleGrant};
 use super::device::{self, DeviceClaims};
 use super::jwt::{JwkSet, Keys, TokenError};
 use super::policy::{Policy, domain};
@@ -146,10 +146,13 @@ impl Authority {
     pub fn authenticate(&self, token: &str) -> Result<Actor, TokenFault> {
         let claims =
             self.verifier.load().verify(token, &self.issuer, self.expiry_time(), self.region_keys.get())?;
+        if self.is_revoked(&claims) { Err(TokenFault::Revoked) } else { Ok(Actor { claims, station: None }) }
+    }
+
+    /// Whether the token's session has ended, or its account has changed.
+    pub fn is_revoked(&self, claims: &Claims) -> bool {
         let revoked = self.revoked.read().expect("no code panics while holding it");
-        let session_ended = revoked.sessions.contains_key(&claims.sid);
-        let outdated = revoked.outdate(claims.sub, claims.ver);
-        if session_ended || outdated { Err(TokenFault::Revoked) } else { Ok(Actor { claims, station: None }) }
+        revoked.sessions.contains_key(&claims.sid) || revoked.outdate(claims.sub, claims.ver)
     }
 
     /// Whether the account has changed since it had this `ver` claim.
@@ -217,7 +220,6 @@ pub fn roles_allow(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::authz::Claims;
     use crate::authz::jwt::{Jwk, SigningKey};
 
     const ISSUER: &str = "https://tickets.example";

@@ -18,6 +18,12 @@ use crate::{CinemaId, DeviceId, Problem, RegionName, SessionId, UserId};
 pub const TYPE: &str = "device+jwt";
 pub const LIFETIME_SECS: u32 = 16 * 60 * 60;
 
+/// The id under which the feed revokes an account's PINs, with the time of their end as the version. No account has it, so
+/// the session that changes a password keeps its access token.
+pub fn pins_of(user: UserId) -> UserId {
+    UserId(uuid::Uuid::from_u128(!user.0.as_u128()))
+}
+
 /// `till` sells, refunds and admits for the cashier who has entered a PIN. `door` only admits, and needs no PIN.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]
 #[serde(rename_all = "snake_case")]

@@ -14,6 +14,8 @@ use super::{User, commit_rights_change, grants, sessions, store};
 use crate::app::App;
 use crate::audit::{self, parse_cursor, plain};
 use crate::client::Client;
+use crate::companies::cinemas;
+use crate::companies::ownership::Proof;
 use crate::fault::Result;
 use crate::feed;
 use crate::policy::rights::require_grantable;
@@ -39,7 +41,12 @@ pub struct UsersQuery {
 /// Accounts, oldest first.
 #[utoipa::path(get, path = "/v1/users", tag = "accounts", operation_id = "list_users", params(UsersQuery),
     responses((status = 200, description = "The accounts", body = Page<User>)))]
-pub async fn list(State(app): State<App>, Query(query): Query<UsersQuery>) -> Result<Json<Page<User>>> {
+pub async fn list(
+    State(app): State<App>,
+    authorized: Authorized,
+    client: Client,
+    Query(query): Query<UsersQuery>,
+) -> Result<Json<Page<User>>> {
     let paging = Paging { limit: query.limit, cursor: query.cursor };
     let limit = paging.limit()?;
     let checked = |field: &str, text: Option<String>| match text {
@@ -54,7 +61,13 @@ pub async fn list(State(app): State<App>, Query(query): Query<UsersQuery>) -> Re
         after: parse_cursor(&paging)?,
         limit: limit + 1,
     };
-    let users = store::list(&app.db().await?, &filter).await?;
+    let db = app.db().await?;
+    let users = store::list(&db, &filter).await?;
+    if filter.pattern.is_some() {
+        // Without the text, which names a person.
+        let caller = authorized.actor()?.user();
+        audit::write_about(&db, &client, Some(caller), "user.search", caller).await?;
+    }
     Ok(Json(Page::of(users, limit, |user| user.id.to_string())))
 }
 
@@ -148,7 +161,8 @@ struct Roles(Vec<RoleGrant>);
     request_body(content = inline(Roles), example = json!([{"role": "employee", "region": "eu"}])),
     responses(
         (status = 200, description = "The account with its new roles", body = User),
-        (status = 403, description = "`exceeds-own-rights`: a new role allows what the caller may not do",
+        (status = 403, description = "`exceeds-own-rights`: a new role allows what the caller may not do; \
+            `password-required`: to make or remove an owner, a person must have signed in within the last five minutes",
             body = ProblemDetails, content_type = "application/problem+json"),
         (status = 409, description = "`last-admin`: the platform would have no admin left; `upgrade-not-finished`",
             body = ProblemDetails, content_type = "application/problem+json"),
@@ -162,6 +176,8 @@ pub async fn set_roles(
     Path(id): Path<UserId>,
     JsonList(mut roles): JsonList<RoleGrant>,
 ) -> Result<Response> {
+    let proof = Proof::of_session(&app, &authorized, &client).await?;
+    cinemas::wait_for(&app, roles.iter().filter_map(|grant| grant.cinema_id).collect()).await?;
     let not_found = || Problem::not_found("user");
     let mut db = app.db().await?;
     let tx = db.transaction().await?;
@@ -178,6 +194,7 @@ pub async fn set_roles(
         require_grantable(&authorized, &app.config.regions, &rules, grant)?;
     }
     let actor = authorized.actor()?.user();
+    proof.require_for(&rules, &before.roles, &roles)?;
     let (after, position) = grants::commit(&app, tx, actor, &client, &rules, &before, &roles).await?;
     drop(db);
     app.feed.publish(position).await;

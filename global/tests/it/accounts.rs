@@ -264,6 +264,9 @@ async fn admins_disable_and_enable_accounts_and_grant_roles() {
     assert_eq!(ids("role=admin").await, ["root"]);
     assert_eq!(ids("limit=1").await, ["root"]);
     s.get("/v1/users?q=%00", &root).await.problem(422, "invalid-request");
+    s.get("/v1/users?q=quixote", &root).await.expect(200);
+    let searches = s.get("/v1/audit?action=user.search", &root).await.expect(200).body;
+    assert!(searches["items"][0]["actor"].is_string() && !searches.to_string().contains("quixote"));
     s.get("/v1/users?limit=0", &root).await.problem(422, "invalid-request");
     s.get("/v1/users?cursor=!", &root).await.problem(422, "invalid-request");
     s.get("/v1/users/usr_0", &root).await.problem(404, "not-found");

@@ -13,6 +13,7 @@ mod customers;
 mod default_rights;
 mod events;
 mod feed;
+mod film_copies;
 mod forgetting;
 mod guests;
 mod invitations;

@@ -22,6 +22,7 @@ use crate::cinemas::{self, model::Cinema};
 use crate::commands::{CallerContext, RequestOrigin};
 use crate::gift_codes::{Code, open_book};
 use crate::origin::is_public;
+use crate::shifts::GiftCardLimit;
 
 #[derive(Serialize, ToSchema)]
 pub(super) struct GiftCardOffer {
@@ -52,12 +53,13 @@ pub(super) async fn offer(
     let cinema = cinemas::find(&app, id).await?;
     let (Amounts { min, max, suggested }, money) =
         (Amounts::of(cinema.currency), |n| Money::new(n, cinema.currency));
+    let max = max.min(GiftCardLimit::of(&app, &cinema).await?.0.amount);
     Ok(Json(GiftCardOffer {
         available: is_available(&app, &cinema),
         by_mail: app.config.notices,
         min: money(min),
         max: money(max),
-        suggested: suggested.map(money).into(),
+        suggested: suggested.into_iter().filter(|amount| *amount <= max).map(money).collect(),
     }))
 }
 
@@ -158,6 +160,7 @@ pub(super) async fn place(
     let Some(amount) = body.amount.minor(currency).filter(|amount| (min..=max).contains(amount)) else {
         return Err(Problem::invalid("amount", format!("must be {min} to {max} minor units of {currency}")));
     };
+    GiftCardLimit::of(&app, &day.cinema).await?.check("amount", amount)?;
     if !is_available(&app, &day.cinema) {
         return Err(Refusal::WrongState(Obstacle::GiftCardsNotSold).into());
     }

@@ -3,6 +3,7 @@
 use common::CompanyId;
 use common::proto::feed::companies_server::Companies;
 use common::proto::feed::{AnnounceReply, AnnounceRequest, Company, GetCompanyRequest};
+use common::proto::feed::{CopiedFilms, CopyFilmsRequest};
 use tonic::{Request, Response, Status};
 
 use super::TestRegion;
@@ -41,6 +42,15 @@ impl Companies for FeedService {
     async fn announce(&self, request: Request<AnnounceRequest>) -> Result<Response<AnnounceReply>, Status> {
         self.0.announced_versions.lock().unwrap().push(request.get_ref().platform_version);
         Ok(Response::new(AnnounceReply {}))
+    }
+
+    async fn copy_films(&self, request: Request<CopyFilmsRequest>) -> Result<Response<CopiedFilms>, Status> {
+        let CopyFilmsRequest { company_id, movie_ids, .. } = request.into_inner();
+        let copy = |id: &String| {
+            let bytes = crate::commands::digest(&[company_id.as_bytes(), id.as_bytes()]);
+            common::MovieId(uuid::Uuid::from_bytes(bytes)).to_string()
+        };
+        Ok(Response::new(CopiedFilms { movie_ids: movie_ids.iter().map(copy).collect() }))
     }
 
     async fn get_company(&self, request: Request<GetCompanyRequest>) -> Result<Response<Company>, Status> {

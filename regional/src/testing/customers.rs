@@ -4,8 +4,8 @@ use common::UserId;
 use common::authz::RoleGrant;
 use common::proto::feed::customers_server::Customers;
 use common::proto::feed::{
-    Cashier, Customer, DescribeCustomersRequest, DescribedCashiers, DescribedCustomers, FindCustomersRequest,
-    FoundCustomers,
+    Cashier, Customer, DescribeCustomersRequest, DescribedCashiers, DescribedCreators, DescribedCustomers,
+    FindCustomersRequest, FoundCustomers,
 };
 use common::search_terms;
 use tonic::{Request, Response, Status};
@@ -20,8 +20,16 @@ impl FakeGlobal {
             email: email.into(),
             phone: String::new(),
             email_verified: false,
+            corrected_at_micros: 0,
         };
         self.inner.customers.lock().unwrap().push(customer);
+    }
+
+    pub fn correct_address(&self, user: UserId, email: &str) {
+        let mut customers = self.inner.customers.lock().unwrap();
+        let customer = customers.iter_mut().find(|customer| customer.user_id == user.to_string()).unwrap();
+        (customer.email, customer.email_verified) = (email.into(), false);
+        customer.corrected_at_micros = common::clock::now().as_microsecond();
     }
 
     pub fn confirm_addresses(&self) {
@@ -38,7 +46,13 @@ impl FakeGlobal {
             roles,
             version,
             pin_key: user.0.as_bytes().repeat(2).into(),
+            pins_ended_at_ms: 0,
         });
+    }
+
+    pub fn end_pins(&self, user: UserId, at_ms: i64) {
+        let (id, mut cashiers) = (user.to_string(), self.inner.cashiers.lock().unwrap());
+        cashiers.iter_mut().find(|cashier| cashier.user_id == id).unwrap().pins_ended_at_ms = at_ms;
     }
 
     /// From now on, requests for cashiers fail.
@@ -59,7 +73,9 @@ impl Customers for FeedService {
     ) -> Result<Response<DescribedCustomers>, Status> {
         let mut customers = self.0.customers.lock().unwrap().clone();
         customers.retain(|customer| request.get_ref().user_ids.contains(&customer.user_id));
-        Ok(Response::new(DescribedCustomers { customers }))
+        let mut erased_ids = request.into_inner().user_ids;
+        erased_ids.retain(|id| customers.iter().all(|customer| customer.user_id != *id));
+        Ok(Response::new(DescribedCustomers { customers, erased_ids }))
     }
 
     async fn cashiers(
@@ -72,6 +88,19 @@ impl Customers for FeedService {
         let mut cashiers = self.0.cashiers.lock().unwrap().clone();
         cashiers.retain(|cashier| request.get_ref().user_ids.contains(&cashier.user_id));
         Ok(Response::new(DescribedCashiers { cashiers }))
+    }
+
+    async fn creators(
+        &self,
+        request: Request<DescribedCreators>,
+    ) -> Result<Response<DescribedCreators>, Status> {
+        let mut asked = request.into_inner();
+        for creator in &mut asked.creators {
+            let request = DescribeCustomersRequest { user_ids: Vec::from_iter(creator.user_id.clone()) };
+            let mut found = self.cashiers(Request::new(request)).await?.into_inner();
+            creator.name = found.cashiers.pop().map(|cashier| cashier.name);
+        }
+        Ok(Response::new(asked))
     }
 
     async fn find(&self, request: Request<FindCustomersRequest>) -> Result<Response<FoundCustomers>, Status> {

@@ -72,6 +72,8 @@ const RULES: &[(&str, &str, &str)] = &[
     ("director", "company", "write"),
     ("accountant", "report", "read"),
     ("accountant", "payout", "read"),
+    ("importer", "show", "write"),
+    ("importer", "reservation", "cancel"),
     ("seller", "gift_code", "issue"),
     ("seller", "payment", "cash"),
     ("customer", "reservation", "create"),

@@ -166,6 +166,7 @@ pub async fn sign_up(
     let tx = db.transaction().await?;
     feed::store::lock(&tx).await?;
     let (invitation, rules) = open(&app, &tx, &body.token).await?;
+    accounts::address_claims::release(&tx, &client, &email).await?;
     let inserted = accounts::store::insert(&tx, &new, DEFAULT_ROLE).await;
     inserted.map_err(|fault| taken(&fault).map_or(fault, Into::into))?;
     audit::write_about(&tx, &client, Some(id), "user.signup", id).await?;
