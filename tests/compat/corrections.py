@@ -1,4 +1,24 @@
-"""Results of a release that were wrong. Every other difference from a recorded response fails the test."""
+"""Results of a release that were wrong. Every other difference from a recorded response fails the test.
+
+Version 4 also refuses these requests, which worked before. No recorded client sends them, so they have no entry below.
+
+- Exchanging an order without tickets: it could never complete, and locked its seats.
+- Holding seats, reserving or joining a waiting list beyond the limits of a person or a network, and buying beyond the
+  seat limit as one's own guest: one visitor could keep halls off sale.
+- Refreshing a guest's session after another has proved the mailbox, changed the address or set the password: it would gain
+  what it never proved.
+- Making or removing an owner without the password or a recent sign-in: a stolen token could take the company.
+- Signing in with a PIN from before all sessions were ended: an intruder may have chosen it.
+- Scanning a code that was mailed before the address was corrected: a stranger has it.
+- A role, invitation, key or webhook endpoint for a cinema that does not exist: it had no effect.
+- A gift card above the cinema's limit: any cashier could create a million.
+- A host name or IP address in a gift's message: mail programs link it under the cinema's name.
+- Moving a cinema with its company's own films or schedules during an upgrade: the seller would keep control of them.
+- A workbook or picture past the caps on memory and time: it could end the service for everyone.
+- Imported rows with masked or contradicting codes, or with two meanings and no answer: guesses stored wrong balances, tickets
+  and shows.
+- A `mail.smtp_url` with an unescaped `#`, `/` or `?` in its password: it named another host.
+"""
 
 from __future__ import annotations
 
@@ -8,6 +28,16 @@ from typing import Any
 
 from client import Call
 from compare import Difference
+
+
+@dataclass(frozen=True)
+class AddedFields:
+    """The recorded fields of an import, followed by these optional ones."""
+
+    names: str
+
+    def after(self, recorded: Any) -> list[Any]:
+        return [*recorded, *({"name": name, "required": False} for name in self.names.split())]
 
 
 @dataclass(frozen=True)
@@ -26,6 +56,8 @@ class Correction:
     def explains(self, call: Call, difference: Difference) -> bool:
         is_request = re.fullmatch(self.request, f"{call.request.method} {call.request.path}")
         is_here = is_request and re.fullmatch(self.field, difference.path) and (call.is_fresh or not self.only_new)
+        if is_here and isinstance(self.present, AddedFields):
+            return fits(self.present.after(difference.recorded), difference.present)
         return bool(is_here) and fits(self.recorded, difference.recorded) and fits(self.present, difference.present)
 
 
@@ -47,6 +79,7 @@ OWN_ADDRESS = "An order of one's own uses the account's verified address, so tha
 COUNTER_SALE = "An employee's order above the seat limit is for a guest, and does not belong to the employee."
 BY_CHANNEL = "Card payments on the web were counted as those at the counter."
 MANUAL_REFUND = "The takings lacked manual refunds, which the other reports had."
+IGNORED_COLUMNS = "Imports ignored these columns, and so stored wrong shows and tickets."
 TAKINGS = r"GET /v1/cinemas/\w+/takings\?.*"
 POLICIES = r"GET /v1/policies\?.*"
 SHOWS = r"GET /v1/shows[^ ]*|POST /v1/shows/\w+/cancel"
@@ -88,4 +121,15 @@ CORRECTIONS = [
     *(Correction(2, TAKINGS, r".*\.online\.amount", 0, paid, BY_CHANNEL) for paid in (1250, 4050, 11050)),
     Correction(2, TAKINGS, r".*\.refunded\.amount", 2500, 2700, MANUAL_REFUND),
     Correction(2, TAKINGS, r".*\.total\.amount", 11050, 10850, MANUAL_REFUND),
+    *(
+        Correction(3, rf"POST /v1/cinemas/\w+/imports/{kind}.*", r"body\.fields", None, AddedFields(names), IGNORED_COLUMNS)
+        for kind, names in (
+            ("tickets", "first_name last_name cinema time_zone"),
+            (
+                "programme",
+                "cinema time_zone version visibility published private sales_via end_date weekdays "
+                "feature_start_time end_time cleanup_end_time",
+            ),
+        )
+    ),
 ]
