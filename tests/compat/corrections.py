@@ -31,13 +31,19 @@ from compare import Difference
 
 
 @dataclass(frozen=True)
-class AddedFields:
-    """The recorded fields of an import, followed by these optional ones."""
+class Added:
+    """The recorded list, with exactly these further items."""
 
-    names: str
+    items: list[Any]
 
-    def after(self, recorded: Any) -> list[Any]:
-        return [*recorded, *({"name": name, "required": False} for name in self.names.split())]
+    def explains(self, difference: Difference) -> bool:
+        present = difference.present if isinstance(difference.present, list) else []
+        old = [item for item in present if item not in self.items]
+        return old == difference.recorded and [item for item in present if item in self.items] == self.items
+
+
+def optional_fields(names: str) -> Added:
+    return Added([{"name": name, "required": False} for name in names.split()])
 
 
 @dataclass(frozen=True)
@@ -56,8 +62,8 @@ class Correction:
     def explains(self, call: Call, difference: Difference) -> bool:
         is_request = re.fullmatch(self.request, f"{call.request.method} {call.request.path}")
         is_here = is_request and re.fullmatch(self.field, difference.path) and (call.is_fresh or not self.only_new)
-        if is_here and isinstance(self.present, AddedFields):
-            return fits(self.present.after(difference.recorded), difference.present)
+        if is_here and isinstance(self.present, Added):
+            return self.present.explains(difference)
         return bool(is_here) and fits(self.recorded, difference.recorded) and fits(self.present, difference.present)
 
 
@@ -80,6 +86,7 @@ COUNTER_SALE = "An employee's order above the seat limit is for a guest, and doe
 BY_CHANNEL = "Card payments on the web were counted as those at the counter."
 MANUAL_REFUND = "The takings lacked manual refunds, which the other reports had."
 IGNORED_COLUMNS = "Imports ignored these columns, and so stored wrong shows and tickets."
+PEOPLE = "Exporting and erasing a person have permissions of their own."
 TAKINGS = r"GET /v1/cinemas/\w+/takings\?.*"
 POLICIES = r"GET /v1/policies\?.*"
 SHOWS = r"GET /v1/shows[^ ]*|POST /v1/shows/\w+/cancel"
@@ -121,8 +128,9 @@ CORRECTIONS = [
     *(Correction(2, TAKINGS, r".*\.online\.amount", 0, paid, BY_CHANNEL) for paid in (1250, 4050, 11050)),
     Correction(2, TAKINGS, r".*\.refunded\.amount", 2500, 2700, MANUAL_REFUND),
     Correction(2, TAKINGS, r".*\.total\.amount", 11050, 10850, MANUAL_REFUND),
+    Correction(3, POLICIES, r"body\.rights", None, Added(["user:export", "user:erase"]), PEOPLE),
     *(
-        Correction(3, rf"POST /v1/cinemas/\w+/imports/{kind}.*", r"body\.fields", None, AddedFields(names), IGNORED_COLUMNS)
+        Correction(3, rf"POST /v1/cinemas/\w+/imports/{kind}.*", r"body\.fields", None, optional_fields(names), IGNORED_COLUMNS)
         for kind, names in (
             ("tickets", "first_name last_name cinema time_zone"),
             (
