@@ -22,7 +22,7 @@ use marquee::launcher::{self, Control, Options, Platform, Progress};
 use marquee::regions;
 use marquee::services;
 use migrations::Migrated;
-use regional::config::stripe;
+use regional::runtime::config::stripe;
 
 use crate::cli::{
     Command, Ctl, CtlCommand, Database, Databases, GlobalCommand, GlobalService, RaftCommand, RaftService,

@@ -90,24 +90,27 @@ fn modules_import_only_modules_before_them() {
 #[test]
 fn every_way_to_import_a_later_module_is_found() {
     for (path, source, expected) in [
-        ("app.rs", "use crate::payments::Means;", "app.rs: `app` imports `payments`"),
+        ("app.rs", "use crate::sales::payments::Means;", "app.rs: `app` imports `payments`"),
         ("app.rs", "use super::payments;", "imports `payments`"),
         ("app.rs", "use crate::*;", "imports `*`"),
         ("app.rs", "use crate::run;", "imports `run`"),
         ("halls/mod.rs", "use super::shows;", "imports `shows`"),
         ("halls/http.rs", "use super::super::shows;", "imports `shows`"),
-        ("halls/http.rs", "fn f() { crate::shows::g() }", "imports `shows`"),
+        ("halls/http.rs", "fn f() { crate::catalogue::shows::g() }", "imports `shows`"),
         ("halls/http.rs", "use crate::{\n    app::{App, db_failed},\n    shows,\n};", "imports `shows`"),
-        ("halls/http.rs", "#[cfg(test)]\nmod tests {\n}\nuse crate::shows;", "imports `shows`"),
+        ("halls/http.rs", "#[cfg(test)]\nmod tests {\n}\nuse crate::catalogue::shows;", "imports `shows`"),
         ("lottery/mod.rs", "", "add `lottery`"),
     ] {
         let found = faults(path, source);
         assert!(matches!(&found[..], [fault] if fault.contains(expected)), "{source}: {found:?}");
     }
     for (path, source) in [
-        ("halls/http.rs", "use crate::{app, cinemas, halls};\nuse super::store;\n/// [`crate::shows`]"),
-        ("halls/http.rs", "#[cfg(test)]\nmod tests {\n    use crate::shows;\n}\n"),
-        ("halls/tests/layouts.rs", "use crate::shows;"),
+        (
+            "halls/http.rs",
+            "use crate::{app, cinemas, halls};\nuse super::store;\n/// [`crate::catalogue::shows`]",
+        ),
+        ("halls/http.rs", "#[cfg(test)]\nmod tests {\n    use crate::catalogue::shows;\n}\n"),
+        ("halls/tests/layouts.rs", "use crate::catalogue::shows;"),
     ] {
         assert_eq!(faults(path, source), [""; 0], "{source}");
     }

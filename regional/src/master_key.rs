@@ -3,10 +3,10 @@
 use common::seal::SealingKey;
 use migrations::Schema;
 
-use crate::cashiers::PIN_KEY;
-use crate::config::Config;
-use crate::global_feed::MONTH_KEYS;
-use crate::tickets::keys;
+use crate::box_office::cashiers::PIN_KEY;
+use crate::catalogue::global_feed::MONTH_KEYS;
+use crate::runtime::config::Config;
+use crate::sales::tickets::keys;
 
 /// `marquee reseal regional`: seals all stored keys with the first value of the master key, and returns their number.
 pub async fn reseal(config: &Config) -> anyhow::Result<u64> {

@@ -1,9 +1,10 @@
 //! Selects the means of payment of a method. A new method needs an implementation of [`Means`] and an arm here.
 
-use show::Method;
+use domain::Method;
 
-use crate::payments::Means;
-use crate::{exchanges, gift_codes, payments, shifts};
+use crate::box_office::shifts;
+use crate::sales::payments::Means;
+use crate::sales::{exchanges, gift_codes, payments};
 
 pub fn of(method: Method) -> &'static dyn Means {
     match method {

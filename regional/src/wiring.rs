@@ -4,18 +4,22 @@ use common::authz::jwt::SigningKey;
 use common::problem_codes::Catalogue;
 use common::{PaymentId, Problem, ProblemCode, ShowId};
 use deadpool_postgres::Transaction;
+use domain::CommandRequest;
 use engine::leaders::{LeaderError, ShowHandle};
 use futures::future::BoxFuture;
-use show::CommandRequest;
 
-use crate::app::{App, AppDeps, Hooks, States};
-use crate::feature::Feature;
-use crate::record_kinds::Kinds;
-use crate::{
-    audit, cinemas, companies, door, exchanges, forward, gift_codes, guests, hall_removal, halls, imports,
-    journals, means, movies, notices, operators, payments, price_cards, problems, programme, projection,
-    rebuild, records, reports, reservations, search_keys, shifts, shows, tickets,
+use crate::back_office::{imports, operators, rebuild, reports};
+use crate::box_office::{door, shifts};
+use crate::catalogue::{
+    cinemas, companies, hall_removal, halls, movies, price_cards, programme, search_keys, shows,
 };
+use crate::means;
+use crate::outputs::{notices, projection};
+use crate::runtime::app::{App, AppDeps, Hooks, States};
+use crate::runtime::feature::Feature;
+use crate::runtime::record_kinds::Kinds;
+use crate::runtime::{audit, forward, journals, problems, records};
+use crate::sales::{exchanges, gift_codes, guests, payments, reservations, tickets};
 
 /// In the order in which their routes are merged.
 pub const FEATURES: &[Feature] = &[
@@ -25,17 +29,17 @@ pub const FEATURES: &[Feature] = &[
     companies::FEATURE,
     movies::FEATURE,
     cinemas::FEATURE,
-    crate::brands::FEATURE,
-    crate::restores::FEATURE,
+    crate::catalogue::brands::FEATURE,
+    crate::catalogue::restores::FEATURE,
     price_cards::FEATURE,
     halls::FEATURE,
     shows::FEATURE,
-    crate::seating::FEATURE,
+    crate::catalogue::seating::FEATURE,
     hall_removal::FEATURE,
     programme::FEATURE,
     gift_codes::FEATURE,
     reservations::FEATURE,
-    crate::waiting::FEATURE,
+    crate::sales::waiting::FEATURE,
     exchanges::FEATURE,
     payments::FEATURE,
     tickets::FEATURE,
@@ -43,15 +47,15 @@ pub const FEATURES: &[Feature] = &[
     imports::FEATURE,
     guests::FEATURE,
     shifts::FEATURE,
-    crate::baskets::FEATURE,
-    crate::gift_orders::FEATURE,
-    crate::own_data::FEATURE,
-    crate::cashiers::FEATURE,
-    crate::devices::FEATURE,
+    crate::box_office::baskets::FEATURE,
+    crate::sales::gift_orders::FEATURE,
+    crate::sales::own_data::FEATURE,
+    crate::box_office::cashiers::FEATURE,
+    crate::box_office::devices::FEATURE,
     operators::FEATURE,
     reports::FEATURE,
     notices::FEATURE,
-    crate::events::FEATURE,
+    crate::outputs::events::FEATURE,
     projection::FEATURE,
     rebuild::FEATURE,
     search_keys::FEATURE,
@@ -59,7 +63,7 @@ pub const FEATURES: &[Feature] = &[
 
 /// The error codes of this service, without those that all services share.
 pub fn problem_codes() -> Vec<ProblemCode> {
-    let shared = [problems::CODES, show::problems::CODES, engine::problems::CODES];
+    let shared = [problems::CODES, domain::problems::CODES, engine::problems::CODES];
     shared.into_iter().chain(FEATURES.iter().map(|feature| feature.problems)).flatten().copied().collect()
 }
 
@@ -105,9 +109,9 @@ impl Hooks for FeatureHooks {
         app: &'a App,
         db: &'a Transaction<'_>,
         journal: ShowId,
-        records: &'a [show::records::Record],
+        records: &'a [domain::records::Record],
     ) -> BoxFuture<'a, anyhow::Result<()>> {
-        Box::pin(crate::records::write(app, db, journal, records))
+        Box::pin(crate::runtime::records::write(app, db, journal, records))
     }
 
     fn clear_records<'a>(
@@ -116,11 +120,11 @@ impl Hooks for FeatureHooks {
         db: &'a Transaction<'_>,
         journal: ShowId,
     ) -> BoxFuture<'a, anyhow::Result<()>> {
-        Box::pin(crate::records::clear(app, db, journal))
+        Box::pin(crate::runtime::records::clear(app, db, journal))
     }
 
     fn records_written(&self, app: &App, journal: ShowId) {
-        crate::records::written(app, journal);
+        crate::runtime::records::written(app, journal);
     }
 
     fn show_canceled(&self, app: &App, show: ShowId) {
@@ -133,13 +137,13 @@ impl Hooks for FeatureHooks {
         cinema: common::CinemaId,
         cashier: common::UserId,
     ) -> BoxFuture<'a, Result<(), Problem>> {
-        Box::pin(crate::baskets::settle_of(app, cinema, cashier))
+        Box::pin(crate::box_office::baskets::settle_of(app, cinema, cashier))
     }
 
     fn show_reconciled<'a>(&'a self, app: &'a App, show: ShowId) -> BoxFuture<'a, Result<(), LeaderError>> {
         Box::pin(async move {
-            crate::baskets::reconcile(app, show, common::clock::now()).await;
-            crate::gift_orders::reconcile(app, show).await;
+            crate::box_office::baskets::reconcile(app, show, common::clock::now()).await;
+            crate::sales::gift_orders::reconcile(app, show).await;
             gift_codes::return_vouchers(app, show).await
         })
     }

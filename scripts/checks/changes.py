@@ -18,10 +18,10 @@ BEFORE_LINTERS = "50308bd"
 SHARED_INPUTS = ("Cargo.toml", "Cargo.lock", ".cargo/")
 # Files that a package reads outside its own folder.
 OTHER_INPUTS = {
-    "docs/reference/selling.md": ("show", "marquee"),
+    "docs/reference/selling.md": ("domain", "marquee"),
     "docs/operating/services.md": ("marquee",),
     "docs/integrating/api.md": ("gateway",),
-    "regional/pure.rs": ("show", "replication"),
+    "regional/pure.rs": ("domain", "replication"),
     "tests/compat/journals/": ("regional",),
     **{f"docs/reference/{page}.md": ("marquee",) for page in ("errors", "metrics", "reasons", "rights", "settings")},
 }

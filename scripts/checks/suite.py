@@ -32,7 +32,7 @@ SEEDS = (
 )
 
 # Packages without servers, whose tests therefore have no deadlines.
-PURE = {"types", "show", "ledger", "replication", "protocol-model", "simulation", "history"}
+PURE = {"types", "domain", "ledger", "replication", "protocol-model", "simulation", "history"}
 # They compute for minutes. At the lowest priority they would wait for all platforms, and reach the runner's timeout.
 OWN_CORE = {"test: simulation/it, many seeds"}
 # The package of `tests/platform`.

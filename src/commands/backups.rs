@@ -8,7 +8,7 @@ use marquee::server::Installation;
 use marquee::server::backup::restore::Checked;
 use marquee::server::backup::{self, Manifest, key};
 use marquee::server::init::Target;
-use regional::payments::since_backup::{Loss, Lost};
+use regional::sales::payments::since_backup::{Loss, Lost};
 
 #[derive(Args)]
 pub struct Backup {

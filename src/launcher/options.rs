@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use common::RegionName;
 use common::telemetry::LogFormat;
-use regional::config::stripe::StripeConfig;
+use regional::runtime::config::stripe::StripeConfig;
 use tokio_util::sync::CancellationToken;
 
 use super::site::Sites;

@@ -4,11 +4,11 @@ use std::time::Duration;
 
 use common::config::Secret;
 use common::{CinemaId, Money, PaymentId, RefundId, RegionName, ShowId, clock};
+use domain::refund_steps::Refunded;
+use domain::steps::{Charge, ChargeStatus, ProviderError};
+use domain::{Dispute, DisputeStatus};
 use jiff::Timestamp;
-use regional::providers::{ChargeOptions, HttpProvider, Provider as _, Sale, Target};
-use show::refund_steps::Refunded;
-use show::steps::{Charge, ChargeStatus, ProviderError};
-use show::{Dispute, DisputeStatus};
+use regional::runtime::providers::{ChargeOptions, HttpProvider, Provider as _, Sale, Target};
 
 use super::tests::{KEY, Provider};
 

@@ -36,7 +36,7 @@ const BANK_STEPS: TableDefinition<&str, &[u8]> = TableDefinition::new("bank_step
 const OUTBOX: TableDefinition<&str, &[u8]> = TableDefinition::new("outbox");
 
 /// The tokens of charges that wait for the customer on the bank's page.
-pub const BANK_TOKENS: &[&str] = &["tok_3d_secure", regional::providers::HOSTED_PAGE];
+pub const BANK_TOKENS: &[&str] = &["tok_3d_secure", regional::runtime::providers::HOSTED_PAGE];
 
 /// Why a refund fails.
 const CARD_CLOSED: &str = "expired_or_canceled_card";

@@ -103,7 +103,7 @@ fn the_reference_lists_every_reason() {
     let sources = sources();
     let calls = sources.values().flat_map(|source| source.split("Problem::wrong_state(").skip(1));
     let mut used: BTreeSet<_> = calls.filter_map(literal).collect();
-    used.extend(show::Obstacle::ALL.iter().map(|obstacle| obstacle.reason()));
+    used.extend(domain::Obstacle::ALL.iter().map(|obstacle| obstacle.reason()));
     for entry in marquee::problem_codes().all().iter().filter(|entry| entry.statuses.contains(&503)) {
         let reason = common::problem::reason_of_unavailable(entry.code);
         assert!(reason == "outage" || rows[reason].contains(&format!("`{}`", entry.code)), "{}", entry.code);

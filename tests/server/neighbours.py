@@ -12,7 +12,7 @@ from pathlib import Path
 
 from installation import Api
 
-LOCAL_STRIPE = Path(__file__).parents[2] / "regional/src/payments/tests/stripe_server.py"
+LOCAL_STRIPE = Path(__file__).parents[2] / "regional/src/sales/payments/tests/stripe_server.py"
 
 
 class Smtp(socketserver.StreamRequestHandler):

@@ -10,12 +10,12 @@ use std::time::{Duration, Instant};
 
 use common::tls::Tls;
 use common::{RegionName, ReservationId, ShowId, UserId};
+use domain::testing::facts;
+use domain::{Command, CommandRecord, CommandRequest, Created, Event, Key, Reserve, SeatSelection, SeatType};
 use jiff::{SignedDuration, Timestamp};
 use migrations::Schema;
 use migrations::testing::TestPostgres;
 use raft::client::{RegistryClient, ShowRecord};
-use show::testing::facts;
-use show::{Command, CommandRecord, CommandRequest, Created, Event, Key, Reserve, SeatSelection, SeatType};
 use tokio_util::sync::CancellationToken;
 
 use crate::leaders::Projection;

@@ -1,6 +1,6 @@
 //! Which money people handed out, which cash is owed, and what each payment leaves in the drawer.
 
-use show::{Handout, Method};
+use domain::{Handout, Method};
 use types::{PaymentId, RefundId};
 
 use crate::money::BackState;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use show::movements::MovementKind;
-use show::vouchers::RedemptionStatus;
-use show::{PaymentStatus, ReservationStatus, SeatState, Show};
+use domain::movements::MovementKind;
+use domain::vouchers::RedemptionStatus;
+use domain::{PaymentStatus, ReservationStatus, SeatState, Show};
 
 use crate::seats::Holder;
 use crate::{Fault, Ledger, Money};

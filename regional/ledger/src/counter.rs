@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use show::ReservationStatus;
+use domain::ReservationStatus;
 use types::ReservationId;
 
 use crate::{Fault, Ledger};

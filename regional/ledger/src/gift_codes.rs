@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use domain::book::{Book, BookEvent, CodeDigest, PaidWith, Worth};
 use jiff::Timestamp;
-use show::book::{Book, BookEvent, CodeDigest, PaidWith, Worth};
 use types::{GiftCodeId, PaymentId, RedemptionId, RefundId};
 
 #[derive(Default)]

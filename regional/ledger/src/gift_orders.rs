@@ -1,6 +1,6 @@
 //! What one journal states about gift cards that were bought online. `verify` compares a day with its book.
 
-use show::gift_orders::GiftEvent;
+use domain::gift_orders::GiftEvent;
 
 use crate::Ledger;
 

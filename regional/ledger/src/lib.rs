@@ -2,7 +2,7 @@
 //! money was charged and refunded, and which keys were used. `marquee verify` compares it with the fold; the history
 //! checker of the simulation and of chaos compares it with the provider's records and the read models.
 //!
-//! Invariant: it shares no code with [`show::Show::apply`] or [`show::decide`], so that a defect there cannot hide itself.
+//! Invariant: it shares no code with [`domain::Show::apply`] or [`domain::decide`], so that a defect there cannot hide itself.
 //! No journal makes it panic: it reports what is impossible, and reads on.
 
 mod baskets;
@@ -23,8 +23,8 @@ mod waiting;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
+use domain::{CommandRecord, Event, JournalState};
 use jiff::{SignedDuration, Timestamp};
-use show::{CommandRecord, Event, JournalState};
 use types::{PaymentId, RedemptionId, RefundId, ReservationId, TicketId};
 
 use crate::gift_codes::BookLedger;
@@ -92,7 +92,7 @@ pub struct Ledger {
 pub fn check_stored(entries: impl IntoIterator<Item = Vec<u8>>) -> Vec<(Fault, String)> {
     let (mut ledger, mut found) = (Ledger::default(), Vec::new());
     let folded = (1..).zip(entries).try_fold(None, |state, (seq, bytes)| {
-        let groups = show::decode(show::FORMAT, &bytes)?;
+        let groups = domain::decode(domain::FORMAT, &bytes)?;
         found.extend(ledger.entry(&groups));
         JournalState::fold(state, seq, &groups)
     });
@@ -172,11 +172,11 @@ impl Ledger {
                 self.enter_hall(&facts.rows);
                 self.is_day = facts.show.is_day();
                 self.counter.quota = facts.details.counter_quota.map(usize::from);
-                self.is_draft = facts.details.visibility == show::Visibility::Draft;
+                self.is_draft = facts.details.visibility == domain::Visibility::Draft;
             }
             Event::DetailsChanged(change) => {
                 self.counter.quota = change.details.counter_quota.map(usize::from);
-                self.is_draft = change.details.visibility == show::Visibility::Draft;
+                self.is_draft = change.details.visibility == domain::Visibility::Draft;
                 if self.is_draft {
                     self.nothing_sold("becomes a draft");
                 }

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use show::{CommandRecord, Credit, Event, LineId, OrderedItem};
+use domain::{CommandRecord, Credit, Event, LineId, OrderedItem};
 use types::ReservationId;
 
 use crate::orders::{Placed, Position};

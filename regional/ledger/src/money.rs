@@ -1,7 +1,7 @@
 //! Which money was charged, refunded, owed and transferred.
 
-use show::exchange::Share;
-use show::{Handout, Method, PaymentStatus, ReservationStatus};
+use domain::exchange::Share;
+use domain::{Handout, Method, PaymentStatus, ReservationStatus};
 use types::{PaymentId, RefundId, ReservationId, TicketId};
 
 use crate::{Booking, Fault, Ledger};

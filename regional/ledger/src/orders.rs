@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use show::{Event, FeeBasis, LineId, OrderedItem, SalesChannel, Terms};
+use domain::{Event, FeeBasis, LineId, OrderedItem, SalesChannel, Terms};
 use types::ReservationId;
 
 use crate::lines::Limit;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use show::{BreakdownLine, LineKind, Show};
+use domain::{BreakdownLine, LineKind, Show};
 
 use crate::{Fault, Ledger};
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use show::records::{Records, Store, StoreId};
+use domain::records::{Records, Store, StoreId};
 
 use crate::{Fault, Ledger};
 

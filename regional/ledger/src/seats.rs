@@ -1,6 +1,6 @@
 //! Which reservation has which seat, and which tickets were admitted.
 
-use show::{Cancellation, PlanRow, ReservationStatus, ScanPurpose, SeatLine, SeatMove};
+use domain::{Cancellation, PlanRow, ReservationStatus, ScanPurpose, SeatLine, SeatMove};
 use types::{PaymentId, ReservationId, TicketId};
 
 use crate::{Fault, Ledger};
@@ -66,7 +66,7 @@ impl Ledger {
     }
 
     /// The booking is paid, but has no money and so no receipt. `had_tickets` stays false for that reason.
-    pub(crate) fn imported(&mut self, id: ReservationId, tickets: &[show::imports::ImportedTicket]) {
+    pub(crate) fn imported(&mut self, id: ReservationId, tickets: &[domain::imports::ImportedTicket]) {
         self.live(id, "is imported");
         let (price, booking) = (self.total(id), self.booking(id));
         let is_new = booking.status == ReservationStatus::Reserved && booking.payments.is_empty();

@@ -1,6 +1,6 @@
 //! The ledger's own calculation of tax. Amounts are not negative, and halves are rounded up.
 
-use show::Tax;
+use domain::Tax;
 
 const WHOLE_PPM: i128 = 1_000_000;
 

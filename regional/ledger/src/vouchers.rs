@@ -1,6 +1,6 @@
 //! The steps of redemptions in a show.
 
-use show::vouchers::VoucherEvent;
+use domain::vouchers::VoucherEvent;
 use types::ReservationId;
 
 use crate::{Fault, Ledger};

@@ -3,11 +3,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use jiff::Timestamp;
-use show::waiting::{WaitingEvent, Wish};
-use show::{
+use domain::waiting::{WaitingEvent, Wish};
+use domain::{
     CommandRecord, Event, Origin, PlanRow, PriceLine, ReservationStatus, SalesChannel, SeatType, Show,
 };
+use jiff::Timestamp;
 use types::{ReservationId, UserId};
 
 use crate::{Fault, Ledger};

@@ -1,7 +1,7 @@
 //! Later decisions of the customer's bank: it rejects pending payments, and opens and closes disputes.
 
-use show::steps::ChargeStatus;
-use show::{Command, Dispute, DisputeStatus, Outcome};
+use domain::steps::ChargeStatus;
+use domain::{Command, Dispute, DisputeStatus, Outcome};
 use types::{PaymentId, RefundId};
 
 use crate::event::{Event, Place, ProcessRun};

@@ -4,8 +4,8 @@
 
 use std::rc::Rc;
 
+use domain::{Command, CommandRequest, Key, Method, ReservationStatus, Reserve, SeatSelection};
 use history::{Operation, Response};
-use show::{Command, CommandRequest, Key, Method, ReservationStatus, Reserve, SeatSelection};
 use types::{PaymentId, ReservationId, TicketId, UserId};
 use uuid::Uuid;
 

@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 use std::fmt::{Debug, Write};
 
+use domain::{Event as Happened, Refusal};
 use replication::{Answer, Request, Unable, Why};
-use show::{Event as Happened, Refusal};
 
 use crate::kind::Sim;
 

@@ -4,8 +4,8 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
+use domain::JournalState;
 use replication::memory::Store;
-use show::JournalState;
 
 use crate::event::Ms;
 use crate::kind::Sim;

@@ -3,8 +3,8 @@
 
 use std::rc::Rc;
 
+use domain::{CommandRecord, CommandRequest, Decision};
 use replication::Entry;
-use show::{CommandRecord, CommandRequest, Decision};
 
 use crate::event::{Ms, ProcessPlace, ProcessRun, ShowAnswer};
 use crate::kind::Payload;

@@ -4,11 +4,11 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 use std::rc::Rc;
 
+use domain::refund_steps::Refunded;
+use domain::steps::{Charge, ProviderError};
+use domain::{CommandRequest, Refusal};
 use raft::state::{Command, ShowRecord};
 use replication::{Ballot, Entry, Mark, Reply, Request, Restore};
-use show::refund_steps::Refunded;
-use show::steps::{Charge, ProviderError};
-use show::{CommandRequest, Refusal};
 use types::{PaymentId, RefundId};
 
 use crate::faults::Fault;

@@ -16,7 +16,7 @@ pub fn write_journals(history: &History, folder: &Path) -> Result<(), String> {
     for (id, journal) in longest {
         let mut bytes = Vec::new();
         for entry in journal.entries.iter().take_while(|entry| entry.seq <= journal.committed) {
-            bytes.extend(show::encode(&entry.groups));
+            bytes.extend(domain::encode(&entry.groups));
             bytes.push(b'\n');
         }
         let path = folder.join(format!("{id}.jsonl"));

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use domain::{CommandRecord, JournalState};
 use replication::Entry;
-use show::{CommandRecord, JournalState};
 
 use crate::kind::Sim;
 

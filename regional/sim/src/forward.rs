@@ -1,13 +1,13 @@
 //! Calls from the leader of a show to the leader of another journal: to a book for gift cards and vouchers, and to the old
 //! show of an exchange. The other leader responds from its committed state.
 
+use domain::book::{BookCommand, Debit, VoucherUse};
+use domain::exchange::ExchangeCommand;
+use domain::refund_steps::Refunded;
+use domain::steps::{Charge, ChargeStatus};
+use domain::vouchers::{RedemptionStatus, VoucherCommand};
+use domain::{Command, Method, Show};
 use jiff::Timestamp;
-use show::book::{BookCommand, Debit, VoucherUse};
-use show::exchange::ExchangeCommand;
-use show::refund_steps::Refunded;
-use show::steps::{Charge, ChargeStatus};
-use show::vouchers::{RedemptionStatus, VoucherCommand};
-use show::{Command, Method, Show};
 use types::{GiftCodeId, PaymentId, RedemptionId, RefundId, ShowId};
 
 use crate::event::{Event, Ms, Place, ProcessRun, ProviderCall, ProviderRecord, ShowAnswer};

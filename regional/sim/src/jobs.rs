@@ -1,16 +1,16 @@
-//! Payments and refunds under way in a process: the real saga ([`show::steps`]) with calls that may be lost,
+//! Payments and refunds under way in a process: the real saga ([`domain::steps`]) with calls that may be lost,
 //! late or doubled, and the reconciler that completes abandoned ones.
 
 use std::rc::Rc;
 
-use jiff::SignedDuration;
-use show::refund_steps::{RefundCall, RefundNext, RefundSteps, Refunded};
-use show::steps::{Call, Next, ProviderError, Steps, goes_back_by_provider, payment_deadline, waiting};
-use show::vouchers::VoucherEvent;
-use show::{
+use domain::refund_steps::{RefundCall, RefundNext, RefundSteps, Refunded};
+use domain::steps::{Call, Next, ProviderError, Steps, goes_back_by_provider, payment_deadline, waiting};
+use domain::vouchers::VoucherEvent;
+use domain::{
     Command, CommandRecord, CommandRequest, Event as Happened, Method, Outcome, Owned, Payment,
     PaymentStatus, Show, WithId,
 };
+use jiff::SignedDuration;
 use types::{PaymentId, RefundId};
 
 use crate::event::{

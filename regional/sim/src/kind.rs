@@ -5,8 +5,8 @@ use std::cmp::Ordering;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
+use domain::{CommandRecord, encode};
 use replication::{Ballot, Kind, Rule, Rules};
-use show::{CommandRecord, encode};
 
 use crate::random::mix;
 

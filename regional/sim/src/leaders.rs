@@ -4,8 +4,8 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use domain::{CommandRecord, CommandRequest, Event as Happened, JournalState, Refusal};
 use replication::{Ballot, Effect, Entry, Leader, Reply, Request, Rule, Rules, Term, Why};
-use show::{CommandRecord, CommandRequest, Event as Happened, JournalState, Refusal};
 
 use crate::event::{
     Event, Inquiry, Message, Ms, Outcome, Place, ProcessEvent, ProcessPlace, ProcessRun, ShowAnswer,

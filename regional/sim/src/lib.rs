@@ -1,6 +1,6 @@
 //! The simulation: a whole platform under one virtual clock, where one seed determines one run. The cores are
 //! the real ones: the show (`show`), replica, leader and recovery (`replication`), the registry's state
-//! machine (`raft::state`), and the steps of the payment saga (`show::steps`). Around them are small shells
+//! machine (`raft::state`), and the steps of the payment saga (`domain::steps`). Around them are small shells
 //! without I/O, tasks or clocks, and a network, stores and a provider that fail in every way that
 //! `docs/internals/protocol.md` names. `docs/internals/simulation.md` describes what is simulated and what is not.
 

@@ -5,9 +5,9 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use show::refund_steps::Refunded;
-use show::steps::{Charge, ChargeStatus, ProviderError};
-use show::{Dispute, DisputeStatus, PaymentStatus};
+use domain::refund_steps::Refunded;
+use domain::steps::{Charge, ChargeStatus, ProviderError};
+use domain::{Dispute, DisputeStatus, PaymentStatus};
 use types::{PaymentId, RefundId};
 
 use crate::event::{

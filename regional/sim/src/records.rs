@@ -3,8 +3,8 @@
 
 use std::collections::BTreeSet;
 
-use show::records::{Record, Store, StoreId, StoreOutcome};
-use show::{Command, Event};
+use domain::records::{Record, Store, StoreId, StoreOutcome};
+use domain::{Command, Event};
 
 use crate::event::{Inquiry, ProcessPlace, ShowAnswer};
 use crate::world::World;

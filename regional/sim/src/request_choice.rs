@@ -1,6 +1,6 @@
 //! The requests that clients think of.
 
-use show::{
+use domain::{
     Cancel, CancelItems, ChangeSeats, ChangeShow, CheckIn, Command, Contact, CorrectableFacts, Exit,
     ManualRefund, Method, MoveSeats, NamedLines, NewRefund, OrderedItem, Origin, Reserve, ReverseHandout,
     SeatSelection, StartPayment, UndoScan,
@@ -213,9 +213,9 @@ impl World {
         let n = i32::try_from(self.chance.below(3)).unwrap_or(0);
         Some(match self.chance.below(6) {
             5 => {
-                let details = show::DetailsPatch {
+                let details = domain::DetailsPatch {
                     advertising_min: u16::try_from(5 * n).ok(),
-                    ..show::DetailsPatch::default()
+                    ..domain::DetailsPatch::default()
                 };
                 let own_runtime_min = Some(80 + n);
                 Command::ChangeShow(ChangeShow {

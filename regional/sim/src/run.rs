@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use domain::refund_steps::Refunded;
+use domain::{PaymentStatus, ReservationStatus};
 use history::{History, ModelPayment, ModelReservation};
 use raft::state::Command;
 use replication::{Limits, Rule};
-use show::refund_steps::Refunded;
-use show::{PaymentStatus, ReservationStatus};
 use types::RegionName;
 
 use crate::client::Client;
@@ -218,7 +218,7 @@ impl World {
     /// Whether a payment that its customer left at the bank may still be open. Its deadline is the end of the hold,
     /// which a new leader can extend beyond [`HEALED_WITHIN`].
     fn waits_for_a_bank(&self) -> bool {
-        use show::steps::{ChargeStatus, payment_deadline};
+        use domain::steps::{ChargeStatus, payment_deadline};
         /// The skew of clocks, a round of the reconciler, and the calls that cancel the payment.
         const CANCELED_WITHIN_MS: i64 = 10_000;
         let overdue_before = crate::process::wall(self.now, -CANCELED_WITHIN_MS);
@@ -260,7 +260,7 @@ impl World {
             return Some(format!("the dispute of {id} is not settled"));
         }
         for (id, charge) in &self.provider.charges {
-            let captured = charge.status == show::steps::ChargeStatus::Succeeded;
+            let captured = charge.status == domain::steps::ChargeStatus::Succeeded;
             let known = self.names.show(id.show()).and_then(|no| self.truths[usize::from(no)].show());
             let payment = known.and_then(|show| show.payments.get(id));
             if captured && payment.is_none_or(|payment| payment.status == PaymentStatus::Failed) {
@@ -352,7 +352,7 @@ impl World {
         let charges = self.provider.charges.iter().map(|(id, charge)| history::Charge {
             id: *id,
             amount: charge.amount,
-            captured: charge.status == show::steps::ChargeStatus::Succeeded,
+            captured: charge.status == domain::steps::ChargeStatus::Succeeded,
         });
         let done = self.provider.refunds.iter().filter(|refund| refund.status == Refunded::Done);
         let refunds = done.map(|refund| history::ProviderRefund {

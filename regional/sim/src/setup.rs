@@ -1,8 +1,8 @@
 //! The parameters of one seed: the size of the platform, the quality of the network, and the kinds of faults.
 //! Each seed has a few kinds of faults only, so that they reach states that all kinds together would prevent.
 
+use domain::{Created, MenuItem, PlanRow, PlanSeat, PriceLine, RefundTier, Rules, SeatType, Terms};
 use jiff::{SignedDuration, Timestamp};
-use show::{Created, MenuItem, PlanRow, PlanSeat, PriceLine, RefundTier, Rules, SeatType, Terms};
 use types::{CinemaId, HallId, Money, MovieId, RegionName, ShowId};
 use uuid::Uuid;
 

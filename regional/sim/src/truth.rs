@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use domain::{JournalState, Show};
 use replication::{Ballot, Entry, Mark};
-use show::{JournalState, Show};
 
 use crate::event::{Ms, ProcessPlace};
 use crate::fold::fold_in;

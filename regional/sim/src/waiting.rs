@@ -1,7 +1,7 @@
 //! Sold-out shows with waiting lists. The ledger checks their journals: no seat is offered twice, and nobody is skipped.
 
-use show::waiting::{Application, WaitingCommand, WaitingEvent, Wish};
-use show::{Command, Created, Event};
+use domain::waiting::{Application, WaitingCommand, WaitingEvent, Wish};
+use domain::{Command, Created, Event};
 use types::UserId;
 
 use crate::client::Client;

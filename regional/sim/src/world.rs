@@ -6,10 +6,10 @@
 
 use std::collections::BTreeMap;
 
+use domain::Created;
+use domain::versions::ORDERS;
 use history::Operation;
 use replication::Limits;
-use show::Created;
-use show::versions::ORDERS;
 use types::ShowId;
 use types::version::NEWEST;
 

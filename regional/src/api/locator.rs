@@ -5,8 +5,10 @@ use common::{CinemaId, CompanyId, HallId, JournalKind, Problem, ShiftId, ShowId}
 use engine::leaders::LeaderError;
 use http::StatusCode;
 
-use crate::app::App;
-use crate::{halls, records, rights, shifts};
+use crate::box_office::shifts;
+use crate::catalogue::{halls, rights};
+use crate::runtime::app::App;
+use crate::runtime::records;
 
 pub(super) struct Cinemas(pub App);
 

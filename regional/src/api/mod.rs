@@ -12,7 +12,7 @@ use common::http::guarded;
 use utoipa::openapi::OpenApi;
 use utoipa_axum::router::OpenApiRouter;
 
-use crate::app::App;
+use crate::runtime::app::App;
 use crate::wiring::FEATURES;
 
 /// Method, path and permission of every route.
@@ -34,9 +34,9 @@ pub fn router(app: &App) -> anyhow::Result<(Router, OpenApi)> {
     let permissions = Permissions::new(Some(app.region().clone()), Vec::new(), &permissions())
         .with_regions(app.engine.regions.clone())
         .with_locator(locator::Cinemas(app.clone()))
-        .with_devices(crate::devices::Enrolled(app.clone()))
+        .with_devices(crate::box_office::devices::Enrolled(app.clone()))
         .open_to_one_order(&[("GET", "/v1/reservations")]);
-    let routes = routes().route_layer(from_fn_with_state(app.clone(), crate::guests::act_for_guest));
+    let routes = routes().route_layer(from_fn_with_state(app.clone(), crate::sales::guests::act_for_guest));
     let (router, document) = build(routes, app.authority().clone(), permissions)?;
     Ok((router.with_state(app.clone()), document))
 }

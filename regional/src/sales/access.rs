@@ -2,16 +2,16 @@
 //!
 //! A reservation belongs to its customer or, for a guest without an account, to the account that sold it. Staff have
 //! access to all reservations of their cinemas. In their own reservations they are ordinary customers, which is a rule of
-//! selling ([`show::acts_as_staff`]).
+//! selling ([`domain::acts_as_staff`]).
 //!
 //! Invariant: the reservation is in the show of the id in the path, for which [`Authorized::may_here`] decides.
 
 use common::authz::Authorized;
 use common::{Problem, ReservationId, ShowId, UserId};
+use domain::{Named, Owned, Reservation, WithId};
 use engine::leaders::ShowHandle;
-use show::{Named, Owned, Reservation, WithId};
 
-use crate::app::App;
+use crate::runtime::app::App;
 
 /// Whether the caller may sell the show to guests. The right to cancel any reservation includes it.
 pub fn may_sell(authorized: &Authorized) -> bool {

@@ -9,8 +9,8 @@ use tokio_postgres::Row;
 use tokio_postgres::types::ToSql;
 
 use super::list::{ListPosition, owned};
-use crate::app::App;
-use crate::rights::Reach;
+use crate::catalogue::rights::Reach;
+use crate::runtime::app::App;
 
 const MAX_REFERENCE_CHARS: usize = 16;
 

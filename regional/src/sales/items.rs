@@ -1,7 +1,7 @@
 //! The limits of the lists of food and drink in requests.
 
 use common::{Problem, text};
-use show::OrderedItem;
+use domain::OrderedItem;
 
 const MAX_ITEMS: usize = 20;
 const MAX_QUANTITY: u32 = 50;

@@ -8,8 +8,8 @@ use serde::de::DeserializeOwned;
 use tokio_postgres::Row;
 use tokio_postgres::types::ToSql;
 
-use crate::app::App;
-use crate::outage::db_failed;
+use crate::runtime::app::App;
+use crate::runtime::outage::db_failed;
 
 /// Returns up to `limit` + 1 rows. Each region lists only the shows that it owns at present, so that the lists of all
 /// regions together contain each row once. The statement's parameters are those of `filters`, then those of the

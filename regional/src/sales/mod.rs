@@ -1,7 +1,15 @@
-//! What reservations, payments and tickets share: who has access to them, how their lists are filtered and paged, and
-//! how requests name food and drink.
+//! Orders and their money: reservations, payments, exchanges, gift cards and tickets.
 
-pub mod access;
-pub mod filter;
-pub mod items;
-pub mod list;
+pub(crate) mod access;
+pub(crate) mod exchanges;
+pub(crate) mod filter;
+pub(crate) mod gift_codes;
+pub(crate) mod gift_orders;
+pub(crate) mod guests;
+pub(crate) mod items;
+pub(crate) mod list;
+pub(crate) mod own_data;
+pub mod payments;
+pub mod reservations;
+pub mod tickets;
+pub(crate) mod waiting;

@@ -26,11 +26,14 @@ use raft::client::RegistryClient;
 use tokio_util::sync::CancellationToken;
 
 use self::health::{until, watch_health, watch_replication, watch_sales};
-use crate::app::AppDeps;
-use crate::config::Config;
-use crate::projection::ReadModels;
-use crate::projection_queue::ProjectionQueue;
-use crate::{api, global_feed, metrics, providers, shows, tickets, wiring};
+use crate::catalogue::{global_feed, shows};
+use crate::outputs::projection::ReadModels;
+use crate::runtime::app::AppDeps;
+use crate::runtime::config::Config;
+use crate::runtime::projection_queue::ProjectionQueue;
+use crate::runtime::{metrics, providers};
+use crate::sales::tickets;
+use crate::{api, wiring};
 
 /// How long open requests may take after the shutdown has begun.
 const DRAIN: Duration = Duration::from_secs(10);

@@ -2,8 +2,8 @@
 //! whose responses the test controls.
 
 use common::{CinemaId, CompanyId, ShowId, UserId};
+use domain::Created;
 use serde_json::{Value, json};
-use show::Created;
 
 use super::provider::FakeProvider;
 use super::{Answer, FakeGlobal, TestRegion};

@@ -8,7 +8,7 @@ use tonic::{Request, Response, Status};
 
 use super::TestRegion;
 use super::global::{FakeGlobal, FeedService};
-use crate::app::App;
+use crate::runtime::app::App;
 
 /// A new company, as if the feed had delivered it.
 pub async fn add_company(app: &App, name: &str) -> CompanyId {
@@ -47,7 +47,7 @@ impl Companies for FeedService {
     async fn copy_films(&self, request: Request<CopyFilmsRequest>) -> Result<Response<CopiedFilms>, Status> {
         let CopyFilmsRequest { company_id, movie_ids, .. } = request.into_inner();
         let copy = |id: &String| {
-            let bytes = crate::commands::digest(&[company_id.as_bytes(), id.as_bytes()]);
+            let bytes = crate::runtime::commands::digest(&[company_id.as_bytes(), id.as_bytes()]);
             common::MovieId(uuid::Uuid::from_bytes(bytes)).to_string()
         };
         Ok(Response::new(CopiedFilms { movie_ids: movie_ids.iter().map(copy).collect() }))

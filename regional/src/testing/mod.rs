@@ -36,12 +36,12 @@ pub use self::companies::add_company;
 pub use self::global::{AuditState, FakeGlobal};
 pub use self::no_provider::NoProvider;
 use crate::Config;
-use crate::app::{App, AppDeps};
-use crate::config::Payments;
-use crate::metrics::Metrics;
-use crate::projection::{Projector, ReadModels};
-use crate::projection_queue::ProjectionQueue;
-use crate::providers::Provider;
+use crate::outputs::projection::{Projector, ReadModels};
+use crate::runtime::app::{App, AppDeps};
+use crate::runtime::config::Payments;
+use crate::runtime::metrics::Metrics;
+use crate::runtime::projection_queue::ProjectionQueue;
+use crate::runtime::providers::Provider;
 
 /// Shared by the tests of a process, because it registers metrics.
 pub fn edge() -> Edge {
@@ -190,7 +190,7 @@ impl TestRegion {
             Vec::from_iter((tag == region("eu").tag()).then_some(public))
         }));
         let app = crate::wiring::app(deps, ticket_key);
-        crate::journals::without_registry(&app);
+        crate::runtime::journals::without_registry(&app);
         let (router, document) = crate::api::router(&app).unwrap();
         Self { router, document, app, months, key, _database: database }
     }

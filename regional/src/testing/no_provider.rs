@@ -1,11 +1,11 @@
 //! The provider of tests that move no money.
 
 use common::{Money, RefundId};
+use domain::refund_steps::Refunded;
+use domain::steps::{Charge, ProviderError};
 use jiff::Timestamp;
-use show::refund_steps::Refunded;
-use show::steps::{Charge, ProviderError};
 
-use crate::providers::{Changes, ChargeOptions, Provider, Target};
+use crate::runtime::providers::{Changes, ChargeOptions, Provider, Target};
 
 /// A payment provider that is unavailable.
 pub struct NoProvider;

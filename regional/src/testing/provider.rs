@@ -5,12 +5,12 @@ use std::ops::Range;
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use common::{Money, PaymentId, RefundId, clock};
+use domain::refund_steps::Refunded;
+use domain::steps::{Charge, ChargeStatus, ProviderError};
 use jiff::Timestamp;
-use show::refund_steps::Refunded;
-use show::steps::{Charge, ChargeStatus, ProviderError};
 
-use crate::providers::payouts::{BalanceTransaction, Payout, TEST_ACCOUNT};
-use crate::providers::{Changes, ChargeOptions, ListedCharge, Provider, Target};
+use crate::runtime::providers::payouts::{BalanceTransaction, Payout, TEST_ACCOUNT};
+use crate::runtime::providers::{Changes, ChargeOptions, ListedCharge, Provider, Target};
 
 /// The provider declines this token, and leaves charges with [`WAITING`] pending. It accepts every other.
 pub const DECLINED: &str = "tok_declined";

@@ -5,8 +5,8 @@ from changes import Package, edited, regional_filters
 
 WORKSPACE = [
     Package("marquee", "", frozenset({"regional", "gateway"})),
-    Package("show", "regional/show/", frozenset()),
-    Package("regional", "regional/", frozenset({"show"})),
+    Package("domain", "regional/domain/", frozenset()),
+    Package("regional", "regional/", frozenset({"domain"})),
     Package("gateway", "gateway/", frozenset()),
     Package("bench", "tests/bench/", frozenset({"marquee"})),
 ]
@@ -15,9 +15,9 @@ WORKSPACE = [
 class Edited(unittest.TestCase):
     def test_a_source_or_a_test_belongs_to_the_innermost_package(self):
         for file, package in [
-            ("regional/show/src/tests/rules.rs", "show"),
-            ("regional/src/halls/layout_tests.rs", "regional"),
-            ("regional/show/src/lib.rs", "show"),
+            ("regional/domain/src/tests/rules.rs", "domain"),
+            ("regional/src/catalogue/halls/layout_tests.rs", "regional"),
+            ("regional/domain/src/lib.rs", "domain"),
             ("regional/src/lib.rs", "regional"),
             ("tests/api/main.rs", "marquee"),
             ("data/cinemas.json", "marquee"),
@@ -26,7 +26,7 @@ class Edited(unittest.TestCase):
 
     def test_a_text_affects_only_the_packages_that_read_it(self):
         self.assertEqual(edited(["README.md", "docs/start.md", "scripts/setup"], WORKSPACE), set())
-        self.assertEqual(edited(["docs/reference/selling.md"], WORKSPACE), {"show", "marquee"})
+        self.assertEqual(edited(["docs/reference/selling.md"], WORKSPACE), {"domain", "marquee"})
 
     def test_the_lock_file_affects_everything(self):
         self.assertEqual(len(edited(["Cargo.lock"], WORKSPACE)), len(WORKSPACE))
@@ -35,9 +35,9 @@ class Edited(unittest.TestCase):
         self.assertEqual(edited(["gateway/web/src/ui/money.ts"], WORKSPACE), set())
 
     def test_an_edited_feature_of_regional_runs_its_own_tests_and_a_shared_part_all(self):
-        files = ["regional/src/waiting/mod.rs", "regional/show/src/lib.rs", "docs/start.md"]
+        files = ["regional/src/sales/waiting/mod.rs", "regional/domain/src/lib.rs", "docs/start.md"]
         self.assertEqual(regional_filters(files, WORKSPACE), ["layers::", "rights::", "waiting::"])
-        for shared in ["regional/src/app.rs", "regional/src/deleted.rs", "regional/Cargo.toml", "Cargo.lock"]:
+        for shared in ["regional/src/runtime/app.rs", "regional/src/deleted.rs", "regional/Cargo.toml", "Cargo.lock"]:
             self.assertEqual(regional_filters([*files, shared], WORKSPACE), [], shared)
 
 

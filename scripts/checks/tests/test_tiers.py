@@ -43,7 +43,7 @@ class Groups(unittest.TestCase):
         for file, expected in [
             ("docs/start.md", []),
             ("README.md", ["demo"]),
-            ("regional/src/waiting/mod.rs", ["selling"]),
+            ("regional/src/sales/waiting/mod.rs", ["selling"]),
             ("gateway/web/src/ui/money.ts", ["pages"]),
             ("regional/engine/src/lib.rs", ["selling", "failures", "models"]),
             ("migrations/regional/V99__new.sql", ["installation"]),

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use common::{Currency, Money, clock};
 use redb::{ReadableDatabase, ReadableTable, TableDefinition, WriteTransaction};
-use regional::providers::payouts::{BalanceTransaction, Payout, TEST_ACCOUNT, TransactionKind};
+use regional::runtime::providers::payouts::{BalanceTransaction, Payout, TEST_ACCOUNT, TransactionKind};
 
 use super::{CHARGES, Charge, ChargeStatus, REFUNDS, Refund, RefundStatus, Store, read, write};
 

@@ -4,7 +4,7 @@ use std::io::Read;
 
 use anyhow::{Context, ensure};
 use migrations::Schema;
-use regional::payments::since_backup::{self, Comparison};
+use regional::sales::payments::since_backup::{self, Comparison};
 
 use super::archive::{self, Member};
 use super::key;
@@ -68,7 +68,7 @@ async fn fill(staged: &Installation, backup: impl Read) -> anyhow::Result<()> {
         // A dump has no statistics, without which the first queries would get bad plans.
         migrations::pool(url, 1)?.get().await?.batch_execute("SET statement_timeout = 0; ANALYZE").await?;
     }
-    regional::restores::note(&migrations::pool(&urls.regional, 1)?, manifest.taken_at).await
+    regional::catalogue::restores::note(&migrations::pool(&urls.regional, 1)?, manifest.taken_at).await
 }
 
 async fn empty(url: &str) -> anyhow::Result<()> {
@@ -85,11 +85,12 @@ pub async fn compare(installation: &Installation) -> anyhow::Result<Option<Compa
     if !payments.stripe.is_enabled() {
         return Ok(None);
     }
-    let provider = regional::providers::configured(&payments)?;
+    let provider = regional::runtime::providers::configured(&payments)?;
     let work = async {
         let pool = migrations::pool(&installation.databases()?.regional, 2)?;
-        let taken_at =
-            regional::restores::last_backup(&pool).await?.context("no backup was restored here")?;
+        let taken_at = regional::catalogue::restores::last_backup(&pool)
+            .await?
+            .context("no backup was restored here")?;
         since_backup::compare(&pool, &*provider, &installation.settings.region, taken_at).await
     };
     with_postgres(installation, work).await.map(Some)

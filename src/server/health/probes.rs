@@ -10,7 +10,7 @@ use futures::future::join_all;
 use global::health::HealthStatus::{self, Failed, Off, Warning};
 use global::health::{Health, HealthCheck, HealthTopic};
 use jiff::{SignedDuration, Timestamp};
-use regional::providers::{KeyCheck, Provider};
+use regional::runtime::providers::{KeyCheck, Provider};
 use rustix::fs::Access;
 
 use super::rules::{self, Finding};
@@ -46,8 +46,11 @@ pub(super) async fn in_time<T>(probe: impl Future<Output = anyhow::Result<T>>) -
 impl Probes {
     pub fn new(installation: Installation, configs: Arc<Configs>) -> anyhow::Result<Self> {
         let payments = &configs.regional.payments;
-        let provider =
-            payments.stripe.is_enabled().then(|| regional::providers::configured(payments)).transpose()?;
+        let provider = payments
+            .stripe
+            .is_enabled()
+            .then(|| regional::runtime::providers::configured(payments))
+            .transpose()?;
         Ok(Self { installation, configs, provider })
     }
 

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use global::health::HealthStatus::{self, Failed, Off, Warning};
 use jiff::{SignedDuration, Timestamp};
-use regional::providers::{KeyCheck, KeyOutcome};
+use regional::runtime::providers::{KeyCheck, KeyOutcome};
 
 use crate::server::backup::history::History;
 use crate::server::certificates::State;

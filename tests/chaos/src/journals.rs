@@ -6,12 +6,12 @@ use std::time::Duration;
 
 use anyhow::Context;
 use common::{PaymentId, RefundId, ShowId};
+use domain::Event;
 use futures::{StreamExt, TryFutureExt, TryStreamExt, stream};
 use history::{Ballot, Charge, Entry, Journal, ProviderRecords, ProviderRefund, hex};
 use marquee::launcher::Run;
 use regional_tools::verify::Store;
 use serde::Deserialize;
-use show::Event;
 
 use crate::places::REGIONS;
 
@@ -43,7 +43,7 @@ pub async fn read(store: &Store) -> anyhow::Result<Vec<Journal>> {
                    WHERE show_id = $1 ORDER BY seq";
     for (show, journal) in &mut journals {
         for row in snapshot.query(select, &[&show.0]).await? {
-            let groups = show::decode(row.get(4), row.get(6)).map_err(anyhow::Error::msg)?;
+            let groups = domain::decode(row.get(4), row.get(6)).map_err(anyhow::Error::msg)?;
             let ballot = Ballot {
                 epoch: number(row.get(1))?,
                 session: number(row.get(2))?,

@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::Context;
 use common::ShowId;
+use domain::{CommandRecord, Event};
 use history::{Entry, History, Journal, Operation, Response, hex};
 use marquee::launcher::Run;
 use regional_tools::verify::{self, Store};
-use show::{CommandRecord, Event};
 
 use crate::journals;
 use crate::progress::print_progress;

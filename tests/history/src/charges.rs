@@ -4,10 +4,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use domain::Event;
+use domain::book::BookEvent;
+use domain::exchange::Share;
 use ledger::{Ledger, Money, Pays};
-use show::Event;
-use show::book::BookEvent;
-use show::exchange::Share;
 use types::{PaymentId, RefundId, ShowId};
 
 use super::{Charge, ProviderRecords, ProviderRefund};

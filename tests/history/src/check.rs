@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
+use domain::Event;
 use ledger::{Fault, Ledger};
-use show::Event;
 use types::ShowId;
 
 use super::{

@@ -9,8 +9,8 @@ mod check;
 use std::collections::BTreeMap;
 
 pub use check::{Verdict, Violation, check, hex};
+use domain::{CommandRecord, PaymentStatus, ReservationStatus};
 use serde::{Deserialize, Serialize};
-use show::{CommandRecord, PaymentStatus, ReservationStatus};
 use types::{PaymentId, RefundId, ReservationId, ShowId};
 
 /// Milliseconds on the clock of the recorder. All operations of one client use the same clock.

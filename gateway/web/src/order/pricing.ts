@@ -1,4 +1,4 @@
-// What chosen seats will cost under the terms of a show, before they are reserved. It mirrors `bill` in regional/show, so
+// What chosen seats will cost under the terms of a show, before they are reserved. It mirrors `bill` in regional/domain, so
 // that choosing a seat needs no request. Pure functions.
 
 import type { Money, SalesChannel, SeatType, Show, TaxRate } from '../api/types.ts';

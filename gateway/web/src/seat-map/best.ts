@@ -1,4 +1,4 @@
-// The best free seats. It mirrors `seating/best.rs` in regional/show, so that a suggestion needs no request and names the
+// The best free seats. It mirrors `seating/best.rs` in regional/domain, so that a suggestion needs no request and names the
 // seats that a reservation with `best` would get. Pure functions.
 
 import type { SeatType } from '../api/types.ts';

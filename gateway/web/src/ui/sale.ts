@@ -3,7 +3,7 @@ import type { Show } from '../api/types.ts';
 /** The start with its delay, in milliseconds. */
 export const beginsAt = (show: Show): number => Date.parse(show.starts_at) + (show.delay_min ?? 0) * 60_000;
 
-/** When the sale ends in a channel, in milliseconds. `Show::sale_ends_at` in regional/show decides. */
+/** When the sale ends in a channel, in milliseconds. `Show::sale_ends_at` in regional/domain decides. */
 export function saleEndsAt(show: Show, channel: 'online' | 'counter'): number {
   const minutes = show.sale_ends_min?.[channel] ?? (channel === 'online' ? 0 : Infinity);
   return Math.min(beginsAt(show) + minutes * 60_000, Date.parse(show.ends_at));

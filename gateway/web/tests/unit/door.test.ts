@@ -31,7 +31,7 @@ test('only genuine tickets are verified', async () => {
 });
 
 test('the short codes of the server are read in any case, and not after a change', async () => {
-  const file = new URL('../../../../regional/src/tickets/short_codes.json', import.meta.url);
+  const file = new URL('../../../../regional/src/sales/tickets/short_codes.json', import.meta.url);
   const { public_key, ...codes } = JSON.parse(readFileSync(file, 'utf8')) as Record<string, string>;
   const keys = [key, { ...key, x: public_key! }];
   for (const [sub, code] of Object.entries(codes)) {

@@ -5,11 +5,11 @@
 //! `regional/fuzz` runs the same checks with libFuzzer, which needs a nightly compiler.
 
 use common::ShowId;
+use domain::testing::FORMAT_1;
+use domain::{FORMAT, Show};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngAlgorithm, TestCaseError, TestRng, TestRunner};
 use replication::Ballot;
-use show::testing::FORMAT_1;
-use show::{FORMAT, Show};
 
 use super::*;
 
@@ -281,9 +281,9 @@ fn damaged_bytes_with_a_valid_hash_never_panic() {
         }
         let mut state = None;
         for (seq, stored) in (1..).zip(journal) {
-            let Ok(groups) = show::decode(stored.format, &stored.events) else { break };
+            let Ok(groups) = domain::decode(stored.format, &stored.events) else { break };
             // Decoded groups survive a round trip.
-            prop_assert_eq!(&show::decode(FORMAT, &show::encode(&groups)).unwrap(), &groups);
+            prop_assert_eq!(&domain::decode(FORMAT, &domain::encode(&groups)).unwrap(), &groups);
             match Show::fold(state.take(), seq, &groups) {
                 Ok(next) => state = next,
                 Err(why) => {

@@ -1,10 +1,10 @@
 //! Entries as Postgres stores them, and as the reader returns them; and their hash chain.
 
 use common::ShowId;
+use domain::CommandRecord;
 use jiff::Timestamp;
 use replication::Ballot;
 use ring::digest::{Context, SHA256};
-use show::CommandRecord;
 
 /// A decoded entry, whose hash was checked against the entry before it.
 #[derive(Clone, Debug, PartialEq)]

@@ -5,9 +5,9 @@ use std::borrow::Borrow;
 
 use bytes::Bytes;
 use common::{RegionName, ShowId};
+use domain::CommandRecord;
 use jiff::Timestamp;
 use replication::{Ballot, Kind, Strict};
-use show::CommandRecord;
 
 use super::entry::chain;
 
@@ -29,7 +29,7 @@ pub struct Payload {
 impl Payload {
     /// Encodes a batch of groups in the present format.
     pub fn new<G: Borrow<CommandRecord>>(show: ShowId, at: Timestamp, groups: &[G]) -> Self {
-        Self { show, at, format: show::FORMAT, events: show::encode(groups).into() }
+        Self { show, at, format: domain::FORMAT, events: domain::encode(groups).into() }
     }
 }
 

@@ -12,10 +12,10 @@ use std::time::{Duration, Instant};
 use anyhow::Context;
 use common::ShowId;
 use common::tasks::Task;
+use domain::{JournalState, SNAPSHOT_FORMAT, Show};
 use futures::FutureExt;
 use replication::Ballot;
 use ring::digest::{self, SHA256};
-use show::{JournalState, SNAPSHOT_FORMAT, Show};
 use tokio::task::spawn_blocking;
 use tokio_postgres::types::ToSql;
 

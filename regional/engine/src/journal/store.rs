@@ -5,10 +5,10 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use common::ShowId;
 use deadpool_postgres::{Object, Pool};
+use domain::{JournalState, Show};
 use futures::stream::TryChunksError;
 use futures::{Stream, StreamExt, TryStreamExt};
 use replication::Ballot;
-use show::{JournalState, Show};
 use tokio_postgres::Row;
 
 use super::entry::{Decoded, Stored, chain};
@@ -346,7 +346,7 @@ impl Stored {
         if chain(before, show, seq, ballot, self.format, &self.events) != self.hash {
             return Err(corrupt(show, seq, "its hash does not match"));
         }
-        let groups = show::decode(self.format, &self.events).map_err(|why| corrupt(show, seq, why))?;
+        let groups = domain::decode(self.format, &self.events).map_err(|why| corrupt(show, seq, why))?;
         Ok(Decoded { show, seq, ballot, at: self.at, hash: self.hash, groups })
     }
 }

@@ -3,10 +3,10 @@
 
 use common::ShowId;
 use deadpool_postgres::Pool;
+use domain::testing::facts;
+use domain::{CommandRecord, Event};
 use jiff::Timestamp;
 use replication::Ballot;
-use show::testing::facts;
-use show::{CommandRecord, Event};
 use uuid::Uuid;
 
 use super::*;

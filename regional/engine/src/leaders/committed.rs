@@ -3,9 +3,9 @@
 use std::sync::{Arc, RwLock};
 
 use common::ShowId;
+use domain::records::Records;
+use domain::{CommandRecord, JournalState, Show};
 use jiff::Timestamp;
-use show::records::Records;
-use show::{CommandRecord, JournalState, Show};
 
 use super::Deps;
 use crate::read_lease::ReadLease;

@@ -8,9 +8,9 @@ use std::time::Duration;
 
 use common::backoff::Backoff;
 use common::{RegionName, ShowId};
+use domain::{CommandRecord, Event, JournalState};
 use raft::client::{RegistryError, ShowRecord};
 use replication::{Ballot, Term, Why};
-use show::{CommandRecord, Event, JournalState};
 use tokio::sync::mpsc;
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 

@@ -3,8 +3,8 @@
 //! Invariant: while no entry is under way, the two are equal. So an idle show keeps only the committed state,
 //! and copies it when the next command arrives.
 
+use domain::JournalState;
 use jiff::Timestamp;
-use show::JournalState;
 
 use super::Committed;
 
@@ -50,8 +50,8 @@ mod tests {
     use super::*;
     use crate::metrics::Metrics;
     use crate::seat_map::LiveSeatMap;
-    use show::testing::Stage;
-    use show::{CommandRecord, Event};
+    use domain::testing::Stage;
+    use domain::{CommandRecord, Event};
 
     #[test]
     fn an_idle_show_resumes_from_its_committed_state() {

@@ -1,11 +1,11 @@
 //! What the leader of a journal of records does for callers. Such a journal is led like a show.
 
 use common::ShowId;
+use domain::records::{Records, Store, StoreOutcome};
+use domain::{Command, CommandRecord, CommandRequest, Event, Refusal};
 use futures::future::BoxFuture;
 use replication::Ballot;
 use serde::{Deserialize, Serialize};
-use show::records::{Records, Store, StoreOutcome};
-use show::{Command, CommandRecord, CommandRequest, Event, Refusal};
 
 use super::{CommandResult, Committed, Handle, LeaderError, ShowLeaders, task};
 

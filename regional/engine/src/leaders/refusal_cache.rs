@@ -3,8 +3,8 @@
 
 use std::collections::{HashMap, VecDeque};
 
+use domain::{CommandRequest, Refusal};
 use jiff::{SignedDuration, Timestamp};
-use show::{CommandRequest, Refusal};
 
 /// The memory of one show's refusals. The oldest is evicted first.
 const MAX_BYTES: usize = 1024 * 1024;
@@ -55,7 +55,7 @@ fn bytes(refusal: &Refusal) -> usize {
 
 #[cfg(test)]
 mod tests {
-    use show::{Command, Key};
+    use domain::{Command, Key};
 
     use super::*;
 

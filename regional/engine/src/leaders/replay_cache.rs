@@ -13,8 +13,8 @@ use std::sync::{Mutex, MutexGuard};
 use std::time::Duration;
 
 use common::ShowId;
+use domain::Show;
 use replication::Ballot;
-use show::Show;
 use tokio::time::Instant;
 
 /// Shorter journals are replayed in less time than a request to another region takes.
@@ -103,7 +103,7 @@ mod tests {
     const BALLOT: Ballot = Ballot { epoch: 7, session: 1, attempt: 1 };
 
     fn state(seq: u64) -> Show {
-        let mut stage = show::testing::Stage::new();
+        let mut stage = domain::testing::Stage::new();
         stage.show.seq = seq;
         stage.show
     }

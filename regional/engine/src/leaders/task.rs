@@ -13,9 +13,9 @@ use std::time::Duration;
 
 use common::ShowId;
 use common::telemetry::{Span, SpanKind};
+use domain::{CommandRecord, Decision};
 use futures::FutureExt;
 use jiff::{Timestamp, Unit};
-use show::{CommandRecord, Decision};
 use tokio::sync::{mpsc, oneshot};
 use tokio::time::{Instant, sleep_until};
 

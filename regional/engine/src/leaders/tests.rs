@@ -16,10 +16,10 @@ mod upgrade;
 use std::collections::BTreeSet;
 
 use common::{ReservationId, ShowId};
+use domain::{Event, SeatStatus, SeatType};
 use migrations::Schema;
 use migrations::testing::TestPostgres;
 use raft::client::ShowRecord;
-use show::{Event, SeatStatus, SeatType};
 use tokio_util::sync::CancellationToken;
 
 use super::*;

@@ -10,11 +10,11 @@ use std::sync::{Arc, Mutex, MutexGuard, RwLock};
 use std::time::Duration;
 
 use common::{RegionName, ShowId};
+use domain::Show;
 use futures::future::BoxFuture;
 use http::HeaderMap;
 use raft::client::RegistryView;
 use replication::Ballot;
-use show::Show;
 use tokio::sync::OnceCell;
 use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;

@@ -162,7 +162,7 @@ fn entries(show: ShowId, before: &Mark, entries: Vec<proto::Entry>) -> Read<Vec<
         let at = Timestamp::from_microsecond(entry.at_micros);
         let format = i16::try_from(entry.format).unwrap_or_default();
         // A replica must fall behind rather than store entries that it cannot read (R10).
-        if !(1..=show::FORMAT).contains(&format) {
+        if !(1..=domain::FORMAT).contains(&format) {
             return Err(BadMessage("the format of an entry is not supported"));
         }
         Ok(Entry {

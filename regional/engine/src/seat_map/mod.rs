@@ -19,9 +19,9 @@ use arc_swap::ArcSwapOption;
 use bytes::Bytes;
 use common::ShowId;
 use common::http::Conditions;
+use domain::{SeatStatus, Show};
 use http::Response;
 use jiff::Timestamp;
-use show::{SeatStatus, Show};
 use tokio::sync::broadcast;
 use tokio::time::sleep;
 

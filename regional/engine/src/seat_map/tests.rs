@@ -5,13 +5,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use common::http::Conditions;
+use domain::testing::facts;
+use domain::{CommandRecord, Created, Event as ShowEvent};
 use flate2::read::GzDecoder;
 use futures::StreamExt;
 use http::{HeaderMap, HeaderValue, Response, StatusCode};
 use http_body_util::{BodyDataStream, BodyExt};
 use serde_json::{Value, json};
-use show::testing::facts;
-use show::{CommandRecord, Created, Event as ShowEvent};
 
 use super::wire::*;
 use super::*;
@@ -113,7 +113,7 @@ async fn the_rendered_map_equals_the_output_of_serde() {
 async fn a_version_is_rendered_once_and_has_distinct_etags() {
     let mut facts = facts();
     let kind = facts.rows[1].seats[0].kind;
-    facts.rows[1].seats = (1..=200).map(|number| show::PlanSeat::new(number, kind)).collect();
+    facts.rows[1].seats = (1..=200).map(|number| domain::PlanSeat::new(number, kind)).collect();
     let show = show_of(facts);
     let seat_map = live_of(&show);
     let plain = get(&seat_map, Form::Full, ContentCoding::Identity, None).await;

@@ -6,11 +6,11 @@ use std::sync::{Arc, OnceLock};
 
 use bytes::Bytes;
 use common::http::Conditions;
+use domain::{Plan, SeatStatus};
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use http::{HeaderMap, HeaderValue, Response, StatusCode, header};
 use serde::Deserialize;
-use show::{Plan, SeatStatus};
 use tokio::sync::OnceCell;
 
 use super::{LiveSeatMap, State, wire};

@@ -6,9 +6,9 @@ use std::fmt::Write;
 use bytes::Bytes;
 use common::{Money, ShowId};
 use data_encoding::HEXLOWER;
+use domain::{Plan, SeatStatus, SeatType};
 use ring::digest::{SHA256, digest};
 use serde::{Deserialize, Serialize};
-use show::{Plan, SeatStatus, SeatType};
 use utoipa::ToSchema;
 
 use super::Delta;

@@ -3,10 +3,10 @@
 
 use common::{ShowId, UserId};
 use deadpool_postgres::Pool;
+use domain::testing::Stage;
+use domain::{CheckIn, Command, CommandRecord, Event, FORMAT, Method, Outcome, encode};
 use jiff::Timestamp;
 use replication::Ballot;
-use show::testing::Stage;
-use show::{CheckIn, Command, CommandRecord, Event, FORMAT, Method, Outcome, encode};
 
 use crate::journal::chain;
 
@@ -68,7 +68,7 @@ pub fn show_of(drafts: &[Draft]) -> ShowId {
         Event::Created(facts) => Some(facts.show),
         Event::RecordsOpened { journal } => Some(*journal),
         Event::Book(event) => match **event {
-            show::book::BookEvent::Opened { cinema, .. } => Some(cinema.book()),
+            domain::book::BookEvent::Opened { cinema, .. } => Some(cinema.book()),
             _ => None,
         },
         _ => None,

@@ -3,9 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use show::Method;
-use show::baskets::{Goods, Intent, NewCard, Part, PartStatus, Share, Status, Use};
-use show::book::Worth;
+use domain::Method;
+use domain::baskets::{Goods, Intent, NewCard, Part, PartStatus, Share, Status, Use};
+use domain::book::Worth;
 use types::ShowId;
 
 use super::Sale;

@@ -4,9 +4,9 @@ mod across;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use show::baskets::{BasketEvent, Intent, PartStatus, Share, Status, Tender, Use};
-use show::vouchers::VoucherEvent;
-use show::{CommandRecord, Event, Method, OrderedItem, Show};
+use domain::baskets::{BasketEvent, Intent, PartStatus, Share, Status, Tender, Use};
+use domain::vouchers::VoucherEvent;
+use domain::{CommandRecord, Event, Method, OrderedItem, Show};
 use types::{BasketId, GiftCodeId, PaymentId, ReservationId, ShowId, UserId};
 
 use crate::{Fault, Ledger};

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use domain::baskets::{Action, Basket, BasketCommand, Goods, Run, Status, Step};
+use domain::book::BookCommand;
+use domain::{CommandRequest, ShowStatus};
 use jiff::Timestamp;
-use show::baskets::{Action, Basket, BasketCommand, Goods, Run, Status, Step};
-use show::book::BookCommand;
-use show::{CommandRequest, ShowStatus};
 use types::BasketId;
 
 use super::TillEvent;

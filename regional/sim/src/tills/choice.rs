@@ -1,10 +1,10 @@
 //! What cashiers put into baskets, and what other staff do meanwhile.
 
-use show::baskets::{
+use domain::baskets::{
     BasketCommand, Draft, DraftPart, Failure, Goods, Offer, SeatWish, appraise, assign_vouchers, plan, unsold,
 };
-use show::book::{BookCommand, CodeDigest, GiftCode};
-use show::{
+use domain::book::{BookCommand, CodeDigest, GiftCode};
+use domain::{
     Cancel, CancelItems, Command, Created, GroupScan, Key, ManualRefund, NamedLines, NewRefund, OrderedItem,
     Party, Refusal, ReservationStatus, ScanPurpose, Show,
 };

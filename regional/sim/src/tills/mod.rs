@@ -6,11 +6,11 @@ mod choice;
 
 use std::collections::BTreeMap;
 
+use domain::baskets::{Basket, BasketCommand, PartStatus, Status, Step, day_facts};
+use domain::movements::MovementKind;
+use domain::{CommandRecord, Created, Method, Show};
 use jiff::tz::Offset;
 use ledger::Ledger;
-use show::baskets::{Basket, BasketCommand, PartStatus, Status, Step, day_facts};
-use show::movements::MovementKind;
-use show::{CommandRecord, Created, Method, Show};
 use types::{BasketId, RegionName, UserId};
 use uuid::Uuid;
 

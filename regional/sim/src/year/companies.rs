@@ -1,12 +1,12 @@
 //! The companies of the chain. Each has a home region, and on each day two shows and a book of gift cards.
 
-use jiff::SignedDuration;
-use show::book::{BookEvent, CodeDigest, Issue, PaidWith, Worth};
-use show::vouchers::{Discount, DiscountType};
-use show::{
+use domain::book::{BookEvent, CodeDigest, Issue, PaidWith, Worth};
+use domain::vouchers::{Discount, DiscountType};
+use domain::{
     CategoryTerms, Created, Event, Fee, FeeBasis, Key, MenuItem, PlanRow, PlanSeat, PriceLine, RefundTier,
     Rules, SalesChannel, SeatType, Tax, Terms,
 };
+use jiff::SignedDuration;
 use types::{Currency, GiftCodeId, Money, RegionName, ShowId};
 
 use crate::random::Random;

@@ -1,12 +1,12 @@
 //! What customers and staff change after a purchase.
 
-use jiff::SignedDuration;
-use show::book::{BookCommand, PaidWith, Worth};
-use show::exchange::{ExchangeCommand, appraise};
-use show::{
+use domain::book::{BookCommand, PaidWith, Worth};
+use domain::exchange::{ExchangeCommand, appraise};
+use domain::{
     Cancel, CancelItems, ChangeShow, Command, ManualRefund, MoveSeats, NamedLines, NewRefund, OrderedItem,
     Reservation, ReservationStatus, ReverseHandout, Show, TaxRate, WithId,
 };
+use jiff::SignedDuration;
 use types::{RefundId, ShowId, UserId};
 
 use super::SALES;
@@ -60,7 +60,7 @@ impl World {
                 let mut reserve = self.choose_seats(other, user);
                 if self.chance.chance(500) {
                     let count = trade_in.seats.len();
-                    reserve.selection = show::SeatSelection::Best { count, kind: None, category: None };
+                    reserve.selection = domain::SeatSelection::Best { count, kind: None, category: None };
                 }
                 let start = ExchangeCommand::Start { reserve, trade_in: Some(trade_in) };
                 (other, "exchange", Command::Exchange(Box::new(start)))

@@ -1,8 +1,8 @@
 //! The purchases of the chain's customers. Corrections and failures are far more frequent than in a real cinema.
 
-use show::book::{GiftCode, Worth};
-use show::vouchers::VoucherCommand;
-use show::{
+use domain::book::{GiftCode, Worth};
+use domain::vouchers::VoucherCommand;
+use domain::{
     ChangeSeats, Command, Method, OrderedItem, ReservationStatus, Reserve, SeatSelection, StartPayment,
 };
 use types::{PaymentId, RedemptionId, ReservationId, ShowId, UserId};

@@ -3,10 +3,10 @@
 
 use std::collections::BTreeMap;
 
+use domain::movements::{LineMovement, Movement};
+use domain::versions::MONEY;
+use domain::{CommandRecord, LineKind, Show};
 use ledger::Ledger;
-use show::movements::{LineMovement, Movement};
-use show::versions::MONEY;
-use show::{CommandRecord, LineKind, Show};
 
 #[derive(Default)]
 pub(super) struct Reports {

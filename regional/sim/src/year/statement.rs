@@ -3,11 +3,11 @@
 
 use std::collections::BTreeMap;
 
+use domain::book::{PaidWith, Worth};
+use domain::movements::MovementKind;
+use domain::vouchers::RedemptionStatus;
+use domain::{Method, Show};
 use history::Journal;
-use show::book::{PaidWith, Worth};
-use show::movements::MovementKind;
-use show::vouchers::RedemptionStatus;
-use show::{Method, Show};
 use types::ShowId;
 
 use super::reports::Reports;

@@ -1,14 +1,14 @@
 //! Cancels all orders of a company on the morning after a day, and checks that its reports then add up to zero and that the
 //! day itself is unchanged. The commands are decided on copies of the journals, one at a time and without faults.
 
-use jiff::{SignedDuration, Timestamp};
-use show::book::{BookCommand, Worth};
-use show::exchange::ExchangeCommand;
-use show::vouchers::VoucherCommand;
-use show::{
+use domain::book::{BookCommand, Worth};
+use domain::exchange::ExchangeCommand;
+use domain::vouchers::VoucherCommand;
+use domain::{
     Cancel, Command, CommandRecord, CommandRequest, Decision, Dispute, DisputeStatus, LineKind, ManualRefund,
     Method, NamedLines, NewRefund, Outcome, ReverseHandout, Show, ShowStatus, decide,
 };
+use jiff::{SignedDuration, Timestamp};
 use types::version::NEWEST;
 use types::{PaymentId, RefundId, ShowId};
 
@@ -120,7 +120,7 @@ impl<'a> WindUp<'a> {
         let show = self.show(id);
         let live = show.reservations.values().filter(|order| order.is_live());
         let first_seat =
-            |seat: Option<&show::Line>| seat.map(|line| vec![show.plan.place(line.seat).name.to_owned()]);
+            |seat: Option<&domain::Line>| seat.map(|line| vec![show.plan.place(line.seat).name.to_owned()]);
         for (reservation, first) in
             live.map(|order| (order.id, first_seat(order.seats.first()))).collect::<Vec<_>>()
         {

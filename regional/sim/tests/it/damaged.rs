@@ -1,8 +1,8 @@
 //! Damages sound histories, each in one way: the checker must reject them, and for the right reason.
 #![allow(clippy::unwrap_used, reason = "a test may fail by panicking")]
 
+use domain::{Cancellation, CommandRecord, Event, SeatLine};
 use history::*;
-use show::{Cancellation, CommandRecord, Event, SeatLine};
 use types::{PaymentId, ReservationId, ShowId};
 
 /// One way to damage a history. None if the history has nothing to damage in this way.

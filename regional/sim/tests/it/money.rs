@@ -1,15 +1,15 @@
 //! Damages the money in sound journals, each in one way: the ledger must reject them, and for the right reason.
 #![allow(clippy::unwrap_used, reason = "a test may fail by panicking")]
 
-use jiff::SignedDuration;
-use ledger::{Fault, Ledger};
-use show::book::{BookEvent, CodeDigest, Issue, PaidWith, Worth};
-use show::testing::{Stage, facts, start, terms};
-use show::vouchers::{Discount, DiscountType, Offered, VoucherEvent};
-use show::{
+use domain::book::{BookEvent, CodeDigest, Issue, PaidWith, Worth};
+use domain::testing::{Stage, facts, start, terms};
+use domain::vouchers::{Discount, DiscountType, Offered, VoucherEvent};
+use domain::{
     CancelItems, Command, CommandRecord, Created, Credit, Event, Key, LineId, ManualRefund, Method,
     NamedLines, NewRefund, OrderedItem, ReverseHandout, Terms,
 };
+use jiff::SignedDuration;
+use ledger::{Fault, Ledger};
 use types::{GiftCodeId, Money, RedemptionId, RefundId, ReservationId, UserId};
 use uuid::Uuid;
 
@@ -37,7 +37,7 @@ fn evening() -> Records {
         in_cash: true,
     }));
     stage.execute(Command::ReverseHandout(ReverseHandout { payment, by_manager: false }));
-    assert_eq!(ledger::check_stored(stage.journal.iter().map(|entry| show::encode(entry))), []);
+    assert_eq!(ledger::check_stored(stage.journal.iter().map(|entry| domain::encode(entry))), []);
     stage.journal.concat()
 }
 
@@ -56,7 +56,7 @@ fn again(records: &mut Records, wanted: fn(&Event) -> bool) {
     let at = find(records, wanted);
     let mut copy = records[at].clone();
     for event in &mut copy.events {
-        if let Event::RefundStarted { refund, .. } | Event::MoneyReturned(show::GivenBack { refund, .. }) =
+        if let Event::RefundStarted { refund, .. } | Event::MoneyReturned(domain::GivenBack { refund, .. }) =
             event
         {
             *refund = RefundId::new(refund.show(), start(), 7);
@@ -197,7 +197,7 @@ fn the_ledger_identifies_every_kind_of_wrong_money() {
 
 #[test]
 fn the_ledger_accepts_the_stored_journals_of_every_release() {
-    let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../show/src/tests")).unwrap();
+    let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../domain/src/tests")).unwrap();
     let paths = files.map(|file| file.unwrap().path());
     let samples = paths.filter(|path| path.extension().is_some_and(|kind| kind == "jsonl"));
     let texts = samples.map(|path| (std::fs::read_to_string(&path).unwrap(), path));
@@ -214,7 +214,7 @@ fn the_ledger_accepts_the_stored_journals_of_every_release() {
 fn the_ledger_finds_a_credit_note_that_leaves_tax_behind() {
     let mut records = evening();
     credits(&mut records, ITEM)[0].taxes[0] -= 1;
-    let found = ledger::check_stored([show::encode(&records)]);
+    let found = ledger::check_stored([domain::encode(&records)]);
     assert!(matches!(&found[..], [(Fault::Fold, why)] if why.contains("`cola` at 190000 ppm")), "{found:?}");
 }
 

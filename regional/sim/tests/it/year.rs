@@ -1,7 +1,7 @@
 //! The short form of `make year`.
 
-use show::Event;
-use show::book::BookEvent;
+use domain::Event;
+use domain::book::BookEvent;
 use simulation::year::{Day, EXPECTED, Faults, Year};
 
 fn simulate(seed: u64, days: u64, faults: Faults) -> (Year, Vec<Day>) {

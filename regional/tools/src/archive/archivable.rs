@@ -4,10 +4,10 @@
 use anyhow::Context;
 use common::ShowId;
 use data_encoding::HEXLOWER;
+use domain::{RefundStatus, ReservationStatus, Show, ShowStatus};
 use engine::journal::Journal;
 use jiff::Timestamp;
 use replication::Ballot;
-use show::{RefundStatus, ReservationStatus, Show, ShowStatus};
 
 use super::file::{Archived, Line};
 use crate::verify::{self, Store};
@@ -50,7 +50,7 @@ async fn read(
     let lines = lines(store, show, head.last.seq).await?;
     let mut state = None;
     for line in &lines {
-        let groups = show::decode(line.format, line.events.as_bytes()).map_err(anyhow::Error::msg)?;
+        let groups = domain::decode(line.format, line.events.as_bytes()).map_err(anyhow::Error::msg)?;
         state = Show::fold(state, line.seq, &groups).map_err(anyhow::Error::msg)?;
     }
     let Some(state) = state else { return Ok(Err("it was never created".into())) };
@@ -126,7 +126,7 @@ fn blocker(show: &Show, before: Timestamp) -> Option<String> {
         ));
     }
     if let Some(payment) =
-        show.payments.values().find(|p| p.dispute_status() == Some(show::DisputeStatus::Open))
+        show.payments.values().find(|p| p.dispute_status() == Some(domain::DisputeStatus::Open))
     {
         return Some(format!("unsettled: {} is disputed", payment.id));
     }

@@ -5,14 +5,14 @@ use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
 use common::{PaymentId, ReservationId, UserId, clock};
+use domain::testing::facts;
+use domain::{Command, CommandRecord, CommandRequest, Event, Method, Reserve, SeatSelection, StartPayment};
 use engine::journal::Journal;
 use engine::leaders::{CommandResult, LeaderError};
 use futures::TryStreamExt;
 use jiff::SignedDuration;
 use raft::client::ShowRecord;
 use regional::testing::{TestRegion, region};
-use show::testing::facts;
-use show::{Command, CommandRecord, CommandRequest, Event, Method, Reserve, SeatSelection, StartPayment};
 use tokio_util::sync::CancellationToken;
 
 use super::file::Line;

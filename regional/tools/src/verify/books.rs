@@ -6,10 +6,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use common::{PaymentId, RefundId, ShowBound, ShowId};
+use domain::book::{Book, Debit};
+use domain::{Claim, ReservationStatus};
 use engine::journal::{Journal, JournalError};
 use jiff::{SignedDuration, Timestamp};
-use show::book::{Book, Debit};
-use show::{Claim, ReservationStatus};
 
 use super::journal::{self, Checked};
 use super::{Breach, Rule, Store};

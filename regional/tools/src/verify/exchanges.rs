@@ -5,8 +5,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use domain::exchange::TransferClaim;
 use engine::journal::{Journal, JournalError};
-use show::exchange::TransferClaim;
 
 use super::books::newest;
 use super::{Breach, Rule, Store};

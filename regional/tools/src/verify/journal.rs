@@ -7,15 +7,15 @@
 use std::collections::BTreeMap;
 
 use common::{CinemaId, ShowId};
+use domain::Claim;
+use domain::exchange::TransferClaim;
+use domain::{CommandRecord, Event, JournalState, SNAPSHOT_FORMAT, Show};
 use engine::journal::chain;
 use engine::journal::snapshots::checksum;
 use futures::TryStreamExt;
 use jiff::Timestamp;
 use ledger::Ledger;
 use replication::Ballot;
-use show::Claim;
-use show::exchange::TransferClaim;
-use show::{CommandRecord, Event, JournalState, SNAPSHOT_FORMAT, Show};
 use tokio_postgres::{IsolationLevel, Row, Transaction};
 
 use super::breach::{Breach, BreachCollector, Rule};
@@ -215,7 +215,7 @@ impl<'a> Reading<'a> {
         if self.last.as_ref().is_some_and(|last| at < last.at) {
             self.findings.add(seq, Rule::Time, "the entry is older than the one before it");
         }
-        match show::decode(format, events) {
+        match domain::decode(format, events) {
             Ok(groups) => {
                 self.ballot(seq, ballot, &groups);
                 self.fold(seq, &groups);

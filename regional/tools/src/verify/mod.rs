@@ -84,7 +84,7 @@ pub async fn verify(stores: &[Store], read: impl Fn(&[Breach])) -> anyhow::Resul
     for store in stores {
         report.regions.insert(store.region.clone(), Summary::default());
     }
-    let mut transfers = std::collections::BTreeSet::<show::exchange::TransferClaim>::new();
+    let mut transfers = std::collections::BTreeSet::<domain::exchange::TransferClaim>::new();
     let mut books = books::Books::new(clock::now());
     let mut days = baskets::Days::default();
     let (pauses, mut after) = (AtomicU32::new(PAUSES), None);

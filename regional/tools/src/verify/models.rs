@@ -4,13 +4,13 @@
 use std::collections::BTreeMap;
 
 use common::{PaymentId, ReservationId, ShowId, TicketId};
-use jiff::Timestamp;
-use serde::Serialize;
-use serde_json::{Map, Value, json};
-use show::{
+use domain::{
     Breakdown, Line, Moment, Receipt, RefundTier, Reservation, ReservationStatus, SeatType, Show,
     TicketStatus, Waiver, WithId,
 };
+use jiff::Timestamp;
+use serde::Serialize;
+use serde_json::{Map, Value, json};
 use tokio_postgres::Transaction;
 
 use super::breach::{BreachCollector, Rule};
@@ -139,7 +139,7 @@ fn movements(state: &Show) -> Table {
 
 fn waiting_entries(state: &Show) -> Table {
     let rows = (1_u32..).zip(state.waiting.queue()).map(|(place, entry)| {
-        let show::waiting::Application { customer, wish, .. } = entry.application;
+        let domain::waiting::Application { customer, wish, .. } = entry.application;
         let row = row(json!({
             "customer": customer.0, "seats": wish.seats, "wheelchair": wish.wheelchair, "joined_at": entry.joined_at,
         }));

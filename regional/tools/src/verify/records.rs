@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 
 use common::{CinemaId, CompanyId, HallId, JournalKind, MovieId, RegionName, ShiftId, ShowId, UserId};
 use data_encoding::{BASE64, HEXLOWER};
+use domain::records::Record;
+use domain::{CommandRecord, Event};
 use jiff::Timestamp;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
-use show::records::Record;
-use show::{CommandRecord, Event};
 use tokio_postgres::{Row, Transaction};
 
 use super::breach::{BreachCollector, Rule};

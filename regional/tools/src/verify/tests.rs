@@ -9,10 +9,10 @@ use std::collections::BTreeSet;
 
 use common::clock;
 use deadpool_postgres::Pool;
+use domain::book::BookEvent;
+use domain::{Event, FORMAT, Key};
 use jiff::SignedDuration;
 use regional::testing::{Database, TestRegion, wait_until};
-use show::book::BookEvent;
-use show::{Event, FORMAT, Key};
 use tokio_util::sync::CancellationToken;
 
 use super::*;
@@ -193,7 +193,7 @@ const LIES: &[(&str, Rule, Tamper)] = &[
             let Event::Blocked { seats, .. } = draft.event() else { unreachable!() };
             let seats: Vec<_> = seats
                 .iter()
-                .map(|s| show::SeatLine { seat: *s, category: "adult".into(), amount: 1, discount: 0 })
+                .map(|s| domain::SeatLine { seat: *s, category: "adult".into(), amount: 1, discount: 0 })
                 .collect();
             let show = common::ShowId::new(&"eu".parse().unwrap());
             *draft.event() = Event::Reserved {
@@ -240,7 +240,7 @@ const LIES: &[(&str, Rule, Tamper)] = &[
     ("a line refunded twice", Rule::Payment, |drafts| {
         let at = find(drafts, |e| matches!(e, Event::Credited { .. }));
         let Event::Credited { lines, .. } = drafts[at].event() else { unreachable!() };
-        lines.push(show::Credit { gross: 0, ..lines[0].clone() });
+        lines.push(domain::Credit { gross: 0, ..lines[0].clone() });
     }),
     ("more returned than was owed", Rule::Payment, |drafts| {
         let at = find(drafts, |e| matches!(e, Event::PaymentFailed { .. }));
@@ -394,7 +394,7 @@ async fn pay_from_an_empty_book(other: Option<common::CinemaId>) {
     book[0].groups[1].events = vec![Event::Book(Box::new(opened))];
     for draft in &mut sales {
         if let Event::PaymentStarted { method, book, .. } = draft.event() {
-            (*method, *book) = (show::Method::GiftCard, other.map(common::CinemaId::book));
+            (*method, *book) = (domain::Method::GiftCard, other.map(common::CinemaId::book));
         }
     }
     let ids = [write(&region.app.pool, &sales).await, write(&region.app.pool, &book).await];

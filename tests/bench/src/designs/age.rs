@@ -4,10 +4,10 @@ use std::mem::take;
 use std::time::{Duration, Instant};
 
 use common::{RegionName, ReservationId, ShowId, UserId, clock};
+use domain::{Cancellation, CommandRecord, Event, SeatLine, encode};
 use engine::journal::{Journal, chain};
 use jiff::SignedDuration;
 use replication::Ballot;
-use show::{Cancellation, CommandRecord, Event, SeatLine, encode};
 
 use super::marquee::{Marquee, facts};
 

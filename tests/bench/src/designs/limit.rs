@@ -6,8 +6,8 @@ use std::time::{Duration, Instant};
 
 use common::{RegionName, ReservationId, ShowId, UserId, clock};
 use deadpool_postgres::{Pool, Transaction};
+use domain::{CommandRecord, Event, SeatLine};
 use jiff::SignedDuration;
-use show::{CommandRecord, Event, SeatLine};
 use tokio_postgres::binary_copy::BinaryCopyInWriter;
 use tokio_postgres::types::Type;
 use uuid::Uuid;
@@ -76,7 +76,7 @@ impl Limit {
         let (started, mut seen) = (Instant::now(), Measurement::default());
         while started.elapsed() < time {
             let transaction = client.transaction().await?;
-            transaction.execute(&append, &[&shows, &hashes, &events, &show::FORMAT]).await?;
+            transaction.execute(&append, &[&shows, &hashes, &events, &domain::FORMAT]).await?;
             if self.with_reservations {
                 self.reservations(&transaction).await?;
             }
@@ -133,7 +133,7 @@ impl Limit {
         };
         let entry = |show: &ShowId| {
             let groups: Vec<CommandRecord> = (0..self.bookings).map(|n| group(*show, n)).collect();
-            show::encode(&groups)
+            domain::encode(&groups)
         };
         self.shows.iter().map(entry).collect()
     }

@@ -4,18 +4,18 @@ use std::sync::Arc;
 
 use common::tls::Tls;
 use common::{CinemaId, HallId, MovieId, PaymentId, RegionName, ReservationId, ShowId, UserId, clock};
+use domain::{
+    Command, CommandRecord, CommandRequest, Created, Event, Key, Method, Origin, PlanRow, PlanSeat,
+    PriceLine, Reserve, Rules, SeatSelection, SeatType, StartPayment,
+};
 use engine::leaders::{CommandResult, LeaderError, ShowLeaders};
 use engine::session::Session;
 use engine::{Deps, Engine};
 use jiff::SignedDuration;
 use raft::client::{RegistryClient, RegistryView, ShowRecord};
-use regional::metrics::Metrics;
-use regional::projection::{Projector, ReadModels};
-use regional::projection_queue::ProjectionQueue;
-use show::{
-    Command, CommandRecord, CommandRequest, Created, Event, Key, Method, Origin, PlanRow, PlanSeat,
-    PriceLine, Reserve, Rules, SeatSelection, SeatType, StartPayment,
-};
+use regional::outputs::projection::{Projector, ReadModels};
+use regional::runtime::metrics::Metrics;
+use regional::runtime::projection_queue::ProjectionQueue;
 use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 

@@ -16,14 +16,14 @@ use common::http::{Edge, Json, Path, RequiredIdempotencyKey, guarded, with_edge}
 use common::routes;
 use common::{Currency, Money, Problem, ReservationId, ShowId, UserId, clock};
 use deadpool_postgres::Pool;
+use domain::{ReservationStatus, SeatType};
 use http::{HeaderValue, StatusCode, header};
 use jiff::SignedDuration;
-use regional::config::Config;
-use regional::outage::db_failed;
-use regional::reservations::requests::{NewReservation, wanted};
-use regional::reservations::view::{ReservationView, ReservedSeat, ShowBrief};
+use regional::runtime::config::Config;
+use regional::runtime::outage::db_failed;
+use regional::sales::reservations::requests::{NewReservation, wanted};
+use regional::sales::reservations::view::{ReservationView, ReservedSeat, ShowBrief};
 use sha2::{Digest, Sha256};
-use show::{ReservationStatus, SeatType};
 use tokio_util::sync::CancellationToken;
 use utoipa_axum::router::OpenApiRouter;
 use uuid::Uuid;
@@ -75,7 +75,7 @@ struct Inner {
 pub async fn serve_naive(config: Config, stop: CancellationToken) -> anyhow::Result<()> {
     let pool = migrations::pool(config.postgres_url.reveal(), config.postgres_connections)?;
     let authority = Authority::new(config.issuer.clone());
-    regional::global_feed::load_stored(&pool, &authority).await?;
+    regional::catalogue::global_feed::load_stored(&pool, &authority).await?;
     let state = Naive(Arc::new(Inner { briefs: briefs(&pool).await?, pool, currency: "EUR".parse()? }));
     let permission = Permission::Role("reservation", "create");
     let table = [("POST", "/v1/shows/{id}/reservations", permission)];

@@ -14,7 +14,7 @@ const MINUTE_MS = 60_000;
 const MOST_MINUTES = 180;
 const EARLIEST_MINUTES = 360;
 
-/** `delay` in regional/show decides. */
+/** `delay` in regional/domain decides. */
 export const canBeDelayed = ({ status, starts_at, ends_at }: Show, now: number): boolean =>
   status === 'scheduled' && Date.parse(starts_at) - now <= EARLIEST_MINUTES * MINUTE_MS && now < Date.parse(ends_at);
 

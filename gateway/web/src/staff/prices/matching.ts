@@ -1,4 +1,4 @@
-// Which rule of a price card applies, for previews. `select_prices` in regional/show decides for real shows.
+// Which rule of a price card applies, for previews. `select_prices` in regional/domain decides for real shows.
 
 import type { PriceRule, ShowFormat } from '../../api/types.ts';
 import { addDays, DAY_BEGINS } from '../frame/days.ts';

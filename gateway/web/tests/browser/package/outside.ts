@@ -57,7 +57,7 @@ export async function startAuthority(folder: string): Promise<string[]> {
 }
 
 export async function startStripe() {
-  const script = join(checkout, 'regional/src/payments/tests/stripe_server.py');
+  const script = join(checkout, 'regional/src/sales/payments/tests/stripe_server.py');
   const server = await start(process.env.E2E_PYTHON!, [script], /^\d+$/m, { env: { CLOCK_OFFSET_SECS: '0' } });
   const api = `http://127.0.0.1:${/^\d+$/m.exec(server.output())![0]}`;
   const control = async <T>(name: string, body = {}) =>

@@ -10,12 +10,12 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Instant;
 
+use domain::testing::facts;
+use domain::{PlanRow, PlanSeat};
 use jiff::SignedDuration;
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 use rustix::process::{Pid, Signal, kill_process};
-use show::testing::facts;
-use show::{PlanRow, PlanSeat};
 
 use super::load::{CommandLog, LogLine, ROWS, customers, ledgers};
 use super::*;

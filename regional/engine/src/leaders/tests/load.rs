@@ -9,11 +9,11 @@ use std::time::Duration;
 
 use common::{PaymentId, RefundId, ReservationId, ShowId, UserId};
 use data_encoding::HEXLOWER;
+use domain::{Cancel, Command, CommandRequest, Event, Key, Method, Reserve, SeatSelection, StartPayment};
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
 use rand::{Rng, SeedableRng};
 use serde_json::Value;
-use show::{Cancel, Command, CommandRequest, Event, Key, Method, Reserve, SeatSelection, StartPayment};
 
 use super::ledger::Ledger;
 use crate::Engine;

@@ -1,7 +1,7 @@
 //! Journals of records in three regions.
 
 use common::CinemaId;
-use show::records::{Record, Store, StoreId, StoreOutcome};
+use domain::records::{Record, Store, StoreId, StoreOutcome};
 
 use super::platform::Platform;
 use super::*;

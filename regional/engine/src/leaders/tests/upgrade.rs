@@ -1,6 +1,6 @@
 //! Leaders write no event of a later platform version than the one in force.
 
-use ::show::{ChangeShow, Command};
+use ::domain::{ChangeShow, Command};
 
 use super::*;
 

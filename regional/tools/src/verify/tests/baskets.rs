@@ -1,11 +1,11 @@
 //! A basket that stops after any step is no breach. One that lacks a step, or differs from its intent, is one.
 
 use common::{BasketId, GiftCodeId, ReservationId, UserId};
-use show::baskets::{self, Action, BasketCommand, DraftPart, Goods, Intent, Offer, Run, SeatWish, Step};
-use show::book::{BookCommand, CodeDigest, Issue, PaidWith, Worth};
-use show::testing::{Stage, facts, terms};
-use show::vouchers::{Discount, DiscountType};
-use show::{Command, CommandRequest, Created, OrderedItem, Show, Terms};
+use domain::baskets::{self, Action, BasketCommand, DraftPart, Goods, Intent, Offer, Run, SeatWish, Step};
+use domain::book::{BookCommand, CodeDigest, Issue, PaidWith, Worth};
+use domain::testing::{Stage, facts, terms};
+use domain::vouchers::{Discount, DiscountType};
+use domain::{Command, CommandRequest, Created, OrderedItem, Show, Terms};
 
 use super::*;
 use crate::archive::{Plan, archive};
@@ -16,7 +16,7 @@ type Journals = [Stage; 3];
 const HALF: Discount = Discount { kind: DiscountType::Percent, value: 50 };
 
 fn code(book: ShowId, number: u8) -> GiftCodeId {
-    GiftCodeId::new(book, show::testing::start(), number.into())
+    GiftCodeId::new(book, domain::testing::start(), number.into())
 }
 
 /// The book has a card of 3.01 and a voucher.
@@ -27,7 +27,7 @@ fn open(facts: &Created) -> Journals {
         home.clone(),
         cinema,
         currency,
-        show::testing::start(),
+        domain::testing::start(),
     );
     let mut book = Stage::new();
     book.journal[0][1].events =
@@ -177,7 +177,7 @@ async fn an_interrupted_basket_is_no_breach_and_keeps_its_day_from_the_archive()
 
     let folder = tempfile::tempdir().unwrap();
     for (hours, finished_days_left) in [(26, 2), (72, 0)] {
-        let before = show::testing::start() + SignedDuration::from_hours(hours);
+        let before = domain::testing::start() + SignedDuration::from_hours(hours);
         let plan = Plan { before, folder: folder.path().to_owned(), dry_run: false, forget_lists: false };
         let left = archive(&stores[0], &plan, &mut |_| Ok(())).await.unwrap().left;
         let days: BTreeSet<_> = left.iter().map(|left| left.show).filter(|id| id.is_day()).collect();

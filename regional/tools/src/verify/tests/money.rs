@@ -1,12 +1,12 @@
 //! A show with every setting of a price card and every step that moves money is no breach, and can be archived.
 
 use common::{PaymentId, ReservationId, UserId};
-use serde_json::json;
-use show::testing::{Stage, Wanted, facts, terms};
-use show::{
+use domain::testing::{Stage, Wanted, facts, terms};
+use domain::{
     Cancel, CancelItems, ChangeShow, CheckIn, Command, CommandRequest, Created, Decision, ManualRefund,
     Method, NamedLines, NewRefund, OrderedItem, Outcome, RefundStatus, ReverseHandout, Terms,
 };
+use serde_json::json;
 
 use super::*;
 use crate::archive::{Plan, archive};
@@ -59,7 +59,7 @@ fn journal(is_settled: bool) -> Vec<Draft> {
     send(stage, staff, Command::CancelItems(CancelItems { reservation, items: one("popcorn"), refund }));
     cancel(stage, ann, false, reservation, "A4");
 
-    let ticket_tax = Some(Some(show::TaxRate { tax_ppm: 81_000, taxes: Vec::new() }));
+    let ticket_tax = Some(Some(domain::TaxRate { tax_ppm: 81_000, taxes: Vec::new() }));
     send(stage, staff, Command::ChangeShow(ChangeShow { ticket_tax, ..ChangeShow::default() }));
     let online = stage.reserve(ann, &["B1", "B2"]).unwrap();
     let cash = stage.start_payment(online, Method::Cash).unwrap();
@@ -84,7 +84,7 @@ fn journal(is_settled: bool) -> Vec<Draft> {
     for refund in pending.map(|refund| refund.id).collect::<Vec<_>>() {
         stage.execute(Command::SettleRefund { refund, failed: None });
     }
-    let draft = |groups: &Vec<show::CommandRecord>| Draft {
+    let draft = |groups: &Vec<domain::CommandRecord>| Draft {
         ballot: (1, 1, 1),
         at: groups[0].at,
         format: FORMAT,
@@ -102,7 +102,7 @@ async fn a_show_with_all_settings_and_steps_is_verified_and_archived() {
     assert_eq!(verify(&stores, |_| ()).await.unwrap().breaches, []);
 
     let folder = tempfile::tempdir().unwrap();
-    let before = show::testing::start() + SignedDuration::from_hours(72);
+    let before = domain::testing::start() + SignedDuration::from_hours(72);
     let plan = Plan { before, folder: folder.path().to_owned(), dry_run: false, forget_lists: false };
     let outcome = archive(&stores[0], &plan, &mut |_| Ok(())).await.unwrap();
     let left = format!("{:?}", outcome.left);

@@ -1,10 +1,10 @@
 //! The tables of a cinema and of posters must hold the latest records of their journals.
 
 use common::{CinemaId, MovieId, ShiftId, UserId};
-use regional::journals;
+use domain::records::Record;
+use regional::runtime::journals;
 use regional::testing::region;
 use serde_json::{Value, json};
-use show::records::Record;
 
 use super::*;
 
