@@ -10,13 +10,13 @@ use common::seal::SealingKey;
 use common::tasks::Wake;
 use deadpool_postgres::{Object, Pool};
 use futures::future::BoxFuture;
+use locales::Locale;
 
 use crate::config::Config;
 use crate::db;
 use crate::fault::Result;
 use crate::feed::Feed;
 use crate::keys::KeyRing;
-use crate::language::{self, Texts};
 use crate::passwords::Passwords;
 use crate::throttle::Throttle;
 
@@ -74,9 +74,9 @@ impl App {
         })))
     }
 
-    /// The texts for a customer who chose this language.
-    pub fn texts(&self, language: Option<&str>) -> &'static Texts {
-        language::texts([language, Some(self.config.mail.language.as_str())])
+    /// The language of the texts for a customer who chose this language.
+    pub fn locale(&self, language: Option<&str>) -> Locale {
+        Locale::negotiate(language.into_iter().chain([self.config.mail.language.as_str()]))
     }
 
     pub fn db(&self) -> BoxFuture<'_, Result<Object>> {

@@ -9,7 +9,6 @@ use common::seal::SealingKey;
 use common::{Problem, ReservationId, UserId};
 use deadpool_postgres::GenericClient;
 use prost::Message;
-use serde::Deserialize;
 use sha2::{Digest, Sha256};
 use tonic::{Request, Response, Status};
 use uuid::Uuid;
@@ -18,28 +17,10 @@ use crate::accounts::guests::{adoption, orders};
 use crate::accounts::store;
 use crate::app::App;
 use crate::fault::Result;
-use crate::language::fill;
 use crate::mail::letter::{self, Letter};
 use crate::message_limits::{self, Channel};
 use crate::notices::tickets_link;
 use crate::{caller_region, db, person_keys};
-
-/// Subjects and paragraphs.
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct GiftTexts {
-    subject: String,
-    bought: String,
-    sent: String,
-    not_sent: String,
-    order: String,
-    gift_subject: String,
-    gift: String,
-    message: String,
-    how_to_use: String,
-    refund_subject: String,
-    refunded: String,
-}
 
 pub struct Server {
     pub app: App,
@@ -131,35 +112,27 @@ struct Writer<'a> {
 }
 
 impl Writer<'_> {
-    fn words(&self) -> &GiftTexts {
-        &self.app.texts(self.language.as_deref()).gift_card
-    }
-
     fn to_recipient(&self) -> Letter {
-        let (words, base) = (self.words(), self.app.config.mail.link_url.trim_end_matches('/'));
-        let message = if self.gift.message.is_empty() { "" } else { &words.message };
+        let base = self.app.config.mail.link_url.trim_end_matches('/');
+        let message = if self.gift.message.is_empty() { "" } else { "message" };
         let link = format!("{base}/cinemas/{}", self.request.cinema_id);
-        self.letter(&words.gift_subject, &[&words.gift, message, "{code}", &words.how_to_use], &link)
+        self.letter("gift_subject", &["gift", message, "code", "how_to_use"], &link)
     }
 
     fn to_buyer(&self, is_mailed: bool, link: &str) -> Letter {
-        let words = self.words();
         if self.request.is_refunded {
-            return self.letter(&words.refund_subject, &[&words.refunded, &words.order], link);
+            return self.letter("refund_subject", &["refunded", "order"], link);
         }
-        let delivery = if is_mailed { &words.sent } else { &words.not_sent };
+        let delivery = if is_mailed { "sent" } else { "not_sent" };
         let delivery = if self.gift.recipient_email.is_empty() { "" } else { delivery };
-        self.letter(
-            &words.subject,
-            &[&words.bought, "{code}", delivery, &words.how_to_use, &words.order],
-            link,
-        )
+        self.letter("subject", &["bought", "code", delivery, "how_to_use", "order"], link)
     }
 
+    /// The subject and the paragraphs are attributes of `gift_card` in the catalogue. An empty name is skipped.
     fn letter(&self, subject: &str, paragraphs: &[&str], link: &str) -> Letter {
         let Self { app, request, gift, language } = self;
-        let tag = crate::language::tag_of(app.texts(language.as_deref()));
-        let amount = papers::Formats::new(tag, &request.country).money(&request.amount);
+        let locale = app.locale(language.as_deref());
+        let amount = papers::Formats::of(locale, &request.country).money(&request.amount);
         let values = [
             ("cinema", request.cinema.as_str()),
             ("amount", &amount),
@@ -170,9 +143,10 @@ impl Writer<'_> {
             ("message", &gift.message),
         ];
         let link = (!app.config.mail.link_url.is_empty()).then(|| link.to_owned());
-        let filled = paragraphs.iter().filter(|text| !text.is_empty()).map(|text| fill(text, &values));
+        let text = |name: &str| locale.format(&format!("gift_card.{name}"), &values);
+        let filled = paragraphs.iter().copied().filter(|name| !name.is_empty()).map(text);
         Letter {
-            subject: fill(subject, &values),
+            subject: text(subject),
             body: filled.chain(link.clone()).chain(["Marquee\n".into()]).collect::<Vec<_>>().join("\n\n"),
             language: language.clone(),
             company: request.company_id.parse().ok(),

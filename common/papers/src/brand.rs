@@ -59,9 +59,12 @@ impl Brand {
     }
 
     /// The name and the URL of each legal text that the company has.
-    pub fn links(&self, formats: Formats) -> impl Iterator<Item = (&'static str, &str)> {
-        let names = [&formats.words.terms, &formats.words.privacy, &formats.words.imprint];
-        names.into_iter().zip(&self.legal).filter_map(|(name, url)| Some((name.as_str(), url.as_deref()?)))
+    pub fn links(&self, formats: Formats) -> impl Iterator<Item = (String, &str)> {
+        let names = ["links.terms", "links.privacy", "links.imprint"];
+        names
+            .into_iter()
+            .zip(&self.legal)
+            .filter_map(move |(id, url)| url.as_deref().map(|url| (formats.locale.text(id), url)))
     }
 }
 

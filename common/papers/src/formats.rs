@@ -1,13 +1,12 @@
 //! Times, dates and money as the cinema's country writes them, with words in the customer's language. The pages follow the
-//! same rules; `gateway/web/dev/locale-data.ts` writes `texts/countries.json` from their source.
+//! same rules; `gateway/web/dev/locale-data.ts` writes `countries.json` from their source.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use jiff::civil::DateTime;
+use locales::Locale;
 use serde::Deserialize;
-
-use crate::words::{WORDS, Words};
 
 #[derive(Deserialize)]
 struct Country {
@@ -28,7 +27,7 @@ struct Country {
 }
 
 static COUNTRIES: LazyLock<BTreeMap<String, Country>> = LazyLock::new(|| {
-    serde_json::from_str(include_str!("../texts/countries.json")).expect("a test reads the same constant")
+    serde_json::from_str(include_str!("../countries.json")).expect("a test reads the same constant")
 });
 
 /// The country that a cinema states, or else that of its currency.
@@ -38,33 +37,28 @@ pub fn country_of<'a>(stated: Option<&'a str>, currency: &'a str) -> &'a str {
 
 #[derive(Clone, Copy)]
 pub struct Formats {
-    pub words: &'static Words,
+    pub locale: Locale,
     country: &'static Country,
 }
 
 impl Formats {
     /// `languages`: a tag, or an `Accept-Language` header. Unknown ones get English, and unknown countries British formats.
     pub fn new(languages: &str, country: &str) -> Self {
-        let words = common::language::accepted(languages).into_iter().find_map(|tag| WORDS.find(tag));
-        Self {
-            words: words.unwrap_or(WORDS.english()),
-            country: COUNTRIES.get(country).unwrap_or(&COUNTRIES["GB"]),
-        }
+        Self::of(Locale::negotiate(common::language::accepted(languages)), country)
     }
 
-    pub fn language(self) -> &'static str {
-        WORDS.tag_of(self.words)
+    pub fn of(locale: Locale, country: &str) -> Self {
+        Self { locale, country: COUNTRIES.get(country).unwrap_or(&COUNTRIES["GB"]) }
     }
 
     /// `local`, here and below: RFC 3339 with the cinema's offset. Anything else gives an empty text.
     pub fn date(self, local: &str) -> String {
-        let (Some(at), words) = (wall_clock(local), self.words) else { return String::new() };
-        let pattern = words.date_day_first.as_ref().filter(|_| self.country.day_first).unwrap_or(&words.date);
-        pattern
-            .replace("{weekday}", &words.weekdays[at.weekday().to_monday_zero_offset() as usize])
-            .replace("{month}", &words.months[at.month() as usize - 1])
-            .replace("{day}", &at.day().to_string())
-            .replace("{year}", &at.year().to_string())
+        let Some(at) = wall_clock(local) else { return String::new() };
+        let weekday = self.locale.text(&format!("weekday-{}", at.weekday().to_monday_one_offset()));
+        let month = self.locale.text(&format!("month-{}", at.month()));
+        let (day, year) = (at.day().to_string(), at.year().to_string());
+        let id = if self.country.day_first { "calendar.date_day_first" } else { "calendar.date" };
+        self.locale.format(id, &[("weekday", &weekday), ("day", &day), ("month", &month), ("year", &year)])
     }
 
     pub fn time(self, local: &str) -> String {
@@ -72,13 +66,14 @@ impl Formats {
         if !self.country.hour12 {
             return at.strftime("%H:%M").to_string();
         }
-        let half = if at.hour() < 12 { &self.words.am } else { &self.words.pm };
-        half.replace("{}", &at.strftime("%-I:%M").to_string())
+        let half = if at.hour() < 12 { "calendar.am" } else { "calendar.pm" };
+        self.locale.format(half, &[("time", &at.strftime("%-I:%M").to_string())])
     }
 
     pub fn moment(self, local: &str) -> String {
-        let both =
-            |_| self.words.moment.replace("{date}", &self.date(local)).replace("{time}", &self.time(local));
+        let both = |_| {
+            self.locale.format("calendar.moment", &[("date", &self.date(local)), ("time", &self.time(local))])
+        };
         wall_clock(local).map(both).unwrap_or_default()
     }
 
@@ -106,6 +101,11 @@ impl Formats {
         let pattern = country.money.get(currency).unwrap_or(&country.other);
         // The wide yen sign would need a Japanese font.
         format!("{sign}{}", pattern.replace("XTS", currency).replace('#', &text).replace('￥', "¥"))
+    }
+
+    /// A category of visitors: the usual ones are translated.
+    pub(crate) fn category(self, name: &str) -> String {
+        self.locale.name("category", name).unwrap_or_else(|| name.to_owned())
     }
 
     pub(crate) fn percent(self, ppm: u32) -> String {

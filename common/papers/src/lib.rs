@@ -6,13 +6,13 @@
 
 mod brand;
 pub mod calendar;
+pub mod facts;
 mod formats;
 pub mod html;
 mod order;
 pub mod pdf;
 pub mod picture;
 pub mod wallet;
-mod words;
 
 pub use brand::Brand;
 pub use formats::{Formats, country_of};

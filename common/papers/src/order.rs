@@ -112,13 +112,13 @@ impl Order {
     }
 
     /// Hall, row and seats, each with its label.
-    pub(crate) fn places(&self, formats: Formats) -> Vec<(&'static str, String)> {
-        let words = formats.words;
-        let label = if self.seats.len() == 1 { &words.seat } else { &words.seats };
-        let mut places = vec![(words.hall.as_str(), self.hall.clone())];
+    pub(crate) fn places(&self, formats: Formats) -> Vec<(String, String)> {
+        let locale = formats.locale;
+        let label = locale.plural("ticket.seats", self.seats.len(), &[]);
+        let mut places = vec![(locale.text("ticket.hall"), self.hall.clone())];
         match self.row() {
             Some((row, numbers)) => {
-                places.extend([(words.row.as_str(), row.into()), (label, numbers.join(", "))])
+                places.extend([(locale.text("ticket.row"), row.into()), (label, numbers.join(", "))])
             }
             None => places.push((label, self.seat_names(formats))),
         }
@@ -127,8 +127,8 @@ impl Order {
 
     pub(crate) fn seat_names(&self, formats: Formats) -> String {
         let names = self.seats.iter().map(|seat| match &seat.name {
-            name if is_wheelchair_place(name) => formats.words.wheelchair_place.clone(),
-            name if is_anonymous(name) => formats.words.free_seating.clone(),
+            name if is_wheelchair_place(name) => formats.locale.text("ticket.wheelchair_place"),
+            name if is_anonymous(name) => formats.locale.text("ticket.free_seating"),
             name => name.clone(),
         });
         let named = |(name, count)| if count == 1 { name } else { format!("{count} × {name}") };
@@ -136,16 +136,16 @@ impl Order {
     }
 
     /// The cinema, the categories and the food, each with its label.
-    pub(crate) fn notes(&self, formats: Formats) -> Vec<(&'static str, String)> {
-        let words = formats.words;
+    pub(crate) fn notes(&self, formats: Formats) -> Vec<(String, String)> {
+        let locale = formats.locale;
         let categories = self.seats.iter().filter(|seat| !seat.category.is_empty()).map(|seat| {
-            let name = words.categories.get(&seat.category).unwrap_or(&seat.category);
+            let name = formats.category(&seat.category);
             seat.proof.as_ref().map_or_else(|| name.clone(), |proof| format!("{name} ({proof})"))
         });
         let mut notes = vec![
-            (words.cinema.as_str(), self.location()),
-            (&words.tickets, listed(&counted(categories))),
-            (&words.food, self.food_line()),
+            (locale.text("ticket.cinema"), self.location()),
+            (locale.text("ticket.tickets"), listed(&counted(categories))),
+            (locale.text("ticket.food"), self.food_line()),
         ];
         notes.retain(|(_, text)| !text.is_empty());
         notes
@@ -164,18 +164,18 @@ impl Order {
     }
 
     pub(crate) fn booking(&self, formats: Formats) -> String {
-        formats.words.booking.replace("{}", &self.reference)
+        formats.locale.format("ticket.booking", &[("reference", &self.reference)])
     }
 
-    pub(crate) fn caption(&self, formats: Formats) -> &'static str {
-        if self.seats.len() > 1 { &formats.words.group_code } else { &formats.words.single_code }
+    pub(crate) fn caption(&self, formats: Formats) -> String {
+        formats.locale.text(if self.seats.len() > 1 { "ticket.group_code" } else { "ticket.single_code" })
     }
 
     /// Empty if the show is on time.
     pub(crate) fn delay(&self, formats: Formats) -> String {
         match self.delay_min {
             0 => String::new(),
-            minutes => formats.words.delay.replace("{}", &minutes.to_string()),
+            minutes => formats.locale.plural("ticket.delay", minutes.into(), &[]),
         }
     }
 

@@ -12,13 +12,14 @@ use crate::app::App;
 use crate::audit::creators;
 use crate::db;
 use crate::fault::Result;
-use crate::language::{Mail, Texts, fill};
 use crate::mail::letter::{self, Letter};
+use crate::mail::texts::Text;
 use crate::message_limits::{self, Channel};
 use crate::policy::store::Rules;
 
 struct Alert<'a> {
-    mail: fn(&Texts) -> &Mail,
+    /// Its name in the catalogue.
+    mail: &'a str,
     values: &'a [(&'a str, &'a str)],
     /// The account whose ownership has changed, and whether it was removed. Only then is it told itself.
     changed: Option<(UserId, bool)>,
@@ -38,8 +39,7 @@ pub async fn owners_changed(
         if is_removed == owns(after) {
             continue;
         }
-        let mail: fn(&Texts) -> &Mail =
-            if is_removed { |texts| &texts.owner_removed } else { |texts| &texts.owner_added };
+        let mail = if is_removed { "owner_removed" } else { "owner_added" };
         let values = [("name", after.name.as_str()), ("email", after.email.as_deref().unwrap_or_default())];
         send(app, tx, company, Alert { mail, values: &values, changed: Some((after.id, is_removed)) })
             .await?;
@@ -59,7 +59,7 @@ pub async fn device_added(
     }
     let name = creators::of(tx, vec![(String::new(), by)]).await?.pop().and_then(|(_, name)| name);
     let values = [("device", device), ("cinema", cinema), ("name", name.as_deref().unwrap_or("?"))];
-    send(app, tx, company, Alert { mail: |texts| &texts.device_added, values: &values, changed: None }).await
+    send(app, tx, company, Alert { mail: "device_added", values: &values, changed: None }).await
 }
 
 const RECIPIENTS: &str = "
@@ -71,10 +71,9 @@ async fn send(app: &App, tx: &impl GenericClient, company: CompanyId, alert: Ale
     let (changed, is_removed) = alert.changed.map(|(user, is_removed)| (user.0, is_removed)).unzip();
     for row in db::rows(tx, RECIPIENTS, &[&company.0, &OWNER, &changed, &is_removed]).await? {
         let language: Option<String> = row.get("language");
-        let mail = (alert.mail)(app.texts(language.as_deref()));
         let mut values = alert.values.to_vec();
         values.push(("company", row.get("name")));
-        let (subject, body) = (mail.subject.clone(), fill(&mail.body, &values));
+        let Text { subject, body } = Text::new(app.locale(language.as_deref()), alert.mail, &values);
         let letter = Letter { subject, body, language, ..Letter::default() };
         letter::enqueue(app, tx, clock::uuid_v7(), Some(UserId(row.get("id"))), row.get("email"), &letter)
             .await?;

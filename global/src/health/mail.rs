@@ -2,10 +2,11 @@
 
 use deadpool_postgres::Pool;
 use jiff::Timestamp;
+use locales::Locale;
 
 use super::HealthCheck;
 use crate::MailConfig;
-use crate::language::{self, fill};
+use crate::mail::texts::Text;
 use crate::mail::transport::Transport;
 
 #[derive(Clone)]
@@ -36,17 +37,18 @@ pub async fn alert(
     check: &HealthCheck,
     since: Timestamp,
 ) -> anyhow::Result<()> {
-    let texts = language::texts([to.language.as_deref(), Some(config.language.as_str())]);
+    let locale = Locale::negotiate(to.language.as_deref().into_iter().chain([config.language.as_str()]));
     let (topic, url) = (check.topic.as_str(), config.link_url.trim_end_matches('/'));
     let (time, link) = (since.strftime("%F %R UTC").to_string(), format!("{url}/staff/health"));
+    let name = locale.name("health_topic", topic);
     let values = [
-        ("topic", texts.health_topics.get(topic).map_or(topic, String::as_str)),
+        ("topic", name.as_deref().unwrap_or(topic)),
         ("site", url.split_once("://").map_or(url, |(_, host)| host)),
         ("time", &time),
         ("detail", &check.detail),
         ("remedy", check.remedy.as_deref().unwrap_or_default()),
         ("link", &link),
     ];
-    let mail = &texts.health_alert;
-    crate::send_letter(config, &to.email, &fill(&mail.subject, &values), &fill(&mail.body, &values)).await
+    let mail = Text::new(locale, "health_alert", &values);
+    crate::send_letter(config, &to.email, &mail.subject, &mail.body).await
 }

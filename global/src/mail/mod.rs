@@ -22,9 +22,8 @@ pub mod trial;
 
 use common::config::Secret;
 use lettre::message::Mailbox;
+use locales::Locale;
 use serde::{Deserialize, Serialize};
-
-use crate::language;
 
 /// The destination of mails. With neither a folder nor a server, mails stay in the outbox unsent.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -73,7 +72,7 @@ impl MailConfig {
         if self.sender().is_none() {
             problems.push("`mail.from` must be an address such as Marquee <no-reply@example.org>".to_owned());
         }
-        if !language::is_translated(&self.language) {
+        if Locale::find(&self.language).is_none() {
             problems.push(format!("`mail.language`: there are no texts in `{}`", self.language));
         }
         if !self.link_url.is_empty() {

@@ -23,7 +23,6 @@ use super::tickets::{self, Enclosure};
 use super::transport::{head, message_id, text_part};
 use crate::app::App;
 use crate::fault::Result;
-use crate::language::tag_of;
 
 const PLATFORM: &str = "Marquee";
 /// Later attempts use `mail.from`, because the mail server may refuse the company's address.
@@ -60,7 +59,7 @@ pub async fn message(
         to,
         link_url: app.config.mail.link_url.trim_end_matches('/').to_owned(),
         frame: frames.of(app, letter.company.or(enclosure.company)).await?,
-        formats: Formats::new(tag_of(app.texts(letter.language.as_deref())), country),
+        formats: Formats::of(app.locale(letter.language.as_deref()), country),
         poster: tickets::poster(app, &enclosure.poster).await?,
         letter,
         enclosure,
@@ -131,10 +130,8 @@ impl Mail {
         paragraphs.iter().map(joined).chain(legal).collect::<Vec<_>>().join("\n\n") + "\n"
     }
 
-    fn blocks<'a>(&'a self, paragraphs: &'a [(String, String)]) -> Vec<Block<'a>> {
-        let words = self.formats.words;
-        let label =
-            if matches!(self.kind, Some(Kind::Notice(_))) { &words.open_booking } else { &words.open };
+    /// `label`: that of the buttons.
+    fn blocks<'a>(&'a self, paragraphs: &'a [(String, String)], label: &'a str) -> Vec<Block<'a>> {
         let (mut blocks, mut order) = (Vec::new(), self.enclosure.order.as_ref());
         for (text, url) in paragraphs {
             if let Some(order) = order.take_if(|_| text.starts_with(&self.enclosure.summary)) {
@@ -163,7 +160,7 @@ impl Mail {
             let sheet = Sheet::new(order, brand, self.poster.as_deref())?;
             let file = |ending| Attachment::new(format!("{}.{ending}", order.reference));
             pictures.push(inline("code").body(picture::code_png(&sheet.modules)?, "image/png".parse()?));
-            files.push(file("pdf").body(sheet.pdf(formats.language())?, "application/pdf".parse()?));
+            files.push(file("pdf").body(sheet.pdf(formats.locale.tag())?, "application/pdf".parse()?));
             files.push(
                 file("ics").body(
                     calendar::file(order, formats)?.into_bytes(),
@@ -171,7 +168,10 @@ impl Mail {
                 ),
             );
         }
-        let html = html::mail(&id, &self.letter.subject, &self.blocks(&paragraphs), brand, formats);
+        let is_notice = matches!(self.kind, Some(Kind::Notice(_)));
+        let label = formats.locale.text(if is_notice { "links.open_booking" } else { "links.open" });
+        let blocks = &self.blocks(&paragraphs, &label);
+        let html = html::Mail { id: &id, subject: &self.letter.subject, blocks, brand, formats }.html()?;
         let html = SinglePart::builder()
             .header(ContentType::TEXT_HTML)
             .header(ContentTransferEncoding::Base64)

@@ -26,7 +26,7 @@ use crate::companies::invitations;
 use crate::fault::Result;
 use crate::message_limits;
 use crate::metrics::METRICS;
-use crate::notices::{of_kind, returns, tickets_link};
+use crate::notices::{returns, tickets_link};
 
 /// The pauses between the attempts of one message.
 const RETRIES: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(600));
@@ -295,8 +295,8 @@ async fn write(
             if let Some(of_guest) = of_guest {
                 guests::orders::add_token(app, claimed.id, of_guest, &address, &mut body).await?;
             }
-            let texts = app.texts(language.as_deref());
-            Some(Text { subject: &of_kind(texts, notice).subject, body })
+            let subject = app.locale(language.as_deref()).text(&format!("{}.subject", notice.as_str()));
+            Some(Text { subject, body })
         }
         (Kind::Invitation, _) => invitations::mail::compose(app, claimed.id).await?,
         (Kind::GuestLinks, _) => guests::links::compose(app, claimed.id, &address, &mut language).await?,
@@ -304,7 +304,7 @@ async fn write(
             if let (None, Some(user)) = (kind.purpose(), claimed.user) {
                 language = store::language(&app.db().await?, user).await?;
             }
-            compose(app.texts(language.as_deref()), kind, &token, &app.config.mail.link_url)
+            compose(app.locale(language.as_deref()), kind, &token, &app.config.mail.link_url)
         }
     };
     // Deleted and disabled accounts have no address here and get no mail.
@@ -313,7 +313,7 @@ async fn write(
     // The platform's link follows all names, which could imitate it.
     let start = claimed.reservation.map(|order| tickets_link(&app.config.mail.link_url, order));
     let link = start.and_then(|start| body.lines().rfind(|line| line.starts_with(&start)).map(str::to_owned));
-    Ok(Some((address, Letter { subject: subject.to_owned(), body, language, link, ..Letter::default() })))
+    Ok(Some((address, Letter { subject, body, language, link, ..Letter::default() })))
 }
 
 #[cfg(test)]

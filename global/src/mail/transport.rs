@@ -10,7 +10,6 @@ use lettre::{Address, Message};
 use uuid::Uuid;
 
 use super::failure::SendError;
-use super::texts::Text;
 use super::{MailConfig, smtp};
 
 /// RFC 5321, section 4.5.3.1.6, without the line's end and a doubled dot.
@@ -79,17 +78,6 @@ pub fn write_file_once(folder: &Path, id: Uuid, ending: &str, bytes: &[u8]) -> s
 }
 
 /// The complete message; its `Message-ID` is derived from the event's id.
-pub fn message(
-    id: Uuid,
-    from: &Mailbox,
-    to: &str,
-    text: Text,
-    attachments: Vec<SinglePart>,
-) -> Result<Message, SendError> {
-    message_about(id, from, to, (text.subject, &text.body), attachments)
-}
-
-/// Like [`message`], with a subject that is composed for this mail.
 pub fn message_about(
     id: Uuid,
     from: &Mailbox,
@@ -175,9 +163,10 @@ mod tests {
 
     #[test]
     fn no_line_is_longer_than_smtp_allows() {
-        let text = Text { subject: "Long", body: "x".repeat(1000) };
+        let text = ("Long", &*"x".repeat(1000));
         let mail =
-            message(Uuid::nil(), &"a@b.example".parse().unwrap(), "c@d.example", text, Vec::new()).unwrap();
+            message_about(Uuid::nil(), &"a@b.example".parse().unwrap(), "c@d.example", text, Vec::new())
+                .unwrap();
         assert!(mail.formatted().split(|byte| *byte == b'\n').all(|line| line.len() <= MAX_LINE_BYTES));
     }
 }

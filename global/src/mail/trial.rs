@@ -13,7 +13,7 @@ use utoipa::ToSchema;
 
 use super::failure::SendError;
 use super::texts::Text;
-use super::transport::{Transport, message};
+use super::transport::{Transport, message_about};
 use crate::accounts::store;
 use crate::app::App;
 use crate::client::Client;
@@ -128,8 +128,8 @@ async fn deliver(
     let (Some(transport), Some(from)) = (transport, config.sender()) else {
         return Ok(TestMailOutcome::NotSetUp);
     };
-    let (id, mail) = (common::clock::uuid_v7(), &app.texts(language).test_mail);
-    let mail = message(id, &from, to, Text { subject: &mail.subject, body: mail.body.clone() }, Vec::new())?;
+    let (id, text) = (common::clock::uuid_v7(), Text::new(app.locale(language), "test_mail", &[]));
+    let mail = message_about(id, &from, to, (&text.subject, &text.body), Vec::new())?;
     let sent = tokio::time::timeout(PATIENCE, transport.send(id, mail)).await;
     sent.map_err(|_| SendError::Temporary("the mail server did not answer in time".into()))??;
     Ok(TestMailOutcome::Sent)

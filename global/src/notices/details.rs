@@ -5,7 +5,6 @@ use common::proto::notices::{Details, Refund};
 use super::texts::{MAX_MAIL_LINE_CHARS, MAX_MAIL_SEATS, seats, truncate};
 use super::wording::Wording;
 use super::{Kind, ValidNotice};
-use crate::language::{fill, tag_of};
 
 /// The most lines of food and drink, and of refunds.
 const MAX_LINES: usize = 50;
@@ -23,7 +22,7 @@ pub(super) fn paragraphs(texts: &Wording, valid: &ValidNotice<'_>) -> String {
                 tickets(texts, valid.kind, details),
             ]
         }
-        None if valid.kind == Kind::ShowCanceled => vec![vec![texts.details.all_goes_back.clone()]],
+        None if valid.kind == Kind::ShowCanceled => vec![vec![texts.locale.text("details.all_goes_back")]],
         None => Vec::new(),
     };
     paragraphs.iter().filter(|lines| !lines.is_empty()).map(|lines| lines.join("\n") + "\n\n").collect()
@@ -31,7 +30,8 @@ pub(super) fn paragraphs(texts: &Wording, valid: &ValidNotice<'_>) -> String {
 
 /// The age rating, version and attributes, and the cinema's note.
 fn show(texts: &Wording, details: &Details) -> Vec<String> {
-    let lines = details.facts.iter().flat_map(|facts| [facts.line(tag_of(texts)), facts.note.clone()]);
+    let lines =
+        details.facts.iter().flat_map(|facts| [papers::facts::line(facts, texts.locale), facts.note.clone()]);
     // A ticket has the first line.
     lines
         .skip(usize::from(details.ticket.is_some()))
@@ -41,55 +41,51 @@ fn show(texts: &Wording, details: &Details) -> Vec<String> {
 }
 
 fn food(texts: &Wording, kind: Kind, details: &Details) -> Vec<String> {
-    let words = &texts.details;
-    let heading = if kind == Kind::OrderRefunded { &words.refunded_items } else { &words.items };
-    let heading = (!details.items.is_empty()).then(|| heading.clone());
+    let heading = if kind == Kind::OrderRefunded { "details.refunded_items" } else { "details.items" };
+    let heading = (!details.items.is_empty()).then(|| texts.locale.text(heading));
     heading.into_iter().chain(details.items.iter().take(MAX_LINES).map(|item| line(item))).collect()
 }
 
 fn money(texts: &Wording, valid: &ValidNotice<'_>, details: &Details) -> Vec<String> {
-    let words = &texts.details;
-    let amounts = [(&words.paid, &details.paid), (&words.fee, &details.fee)];
+    let amounts = [("details.paid", &details.paid), ("details.fee", &details.fee)];
     let stated = amounts.into_iter().filter(|(_, amount)| !amount.is_empty());
     let mut lines: Vec<String> =
-        stated.map(|(text, amount)| fill(text, &[("amount", &texts.money(amount))])).collect();
+        stated.map(|(id, amount)| texts.locale.format(id, &[("amount", &texts.money(amount))])).collect();
     lines.extend(
         details.refunds.iter().take(MAX_LINES).map(|back| refund(texts, back, &valid.notice.reference)),
     );
     if details.refunds.is_empty() && matches!(valid.kind, Kind::OrderCanceled | Kind::OrderRefunded) {
-        lines.push(words.no_refund.clone());
+        lines.push(texts.locale.text("details.no_refund"));
     }
-    lines.extend(details.returns_voucher.then(|| words.voucher.clone()));
+    lines.extend(details.returns_voucher.then(|| texts.locale.text("details.voucher")));
     lines
 }
 
 fn refund(texts: &Wording, refund: &Refund, own_reference: &str) -> String {
-    let ways = &texts.refunds;
-    let text = match refund.way.as_str() {
-        "card" => &ways.card,
-        "gift_card" => &ways.gift_card,
-        "cash" => &ways.cash,
-        "cash_owed" => &ways.cash_owed,
-        "cash_of_exchange" => &ways.cash_of_exchange,
-        "owed" => &ways.owed,
-        "manual" => &ways.manual,
-        _ => &ways.original,
+    let id = match refund.way.as_str() {
+        "card" => "refunds.card",
+        "gift_card" => "refunds.gift_card",
+        "cash" => "refunds.cash",
+        "cash_owed" => "refunds.cash_owed",
+        "cash_of_exchange" => "refunds.cash_of_exchange",
+        "owed" => "refunds.owed",
+        "manual" => "refunds.manual",
+        _ => "refunds.original",
     };
     let reference = if refund.reference.is_empty() { own_reference } else { &refund.reference };
-    fill(text, &[("amount", &texts.money(&refund.amount)), ("reference", &line(reference))])
+    texts.locale.format(id, &[("amount", &texts.money(&refund.amount)), ("reference", &line(reference))])
 }
 
 fn tickets(texts: &Wording, kind: Kind, details: &Details) -> Vec<String> {
-    let words = &texts.details;
-    let lists = [(&words.void_seats, &details.void_seats), (&words.valid_seats, &details.valid_seats)];
+    let lists = [("details.void_seats", &details.void_seats), ("details.valid_seats", &details.valid_seats)];
     let named = lists.into_iter().filter(|(_, names)| !names.is_empty());
-    let mut lines: Vec<String> =
-        named.map(|(text, names)| fill(text, &[("seats", &seats(texts, names, MAX_MAIL_SEATS))])).collect();
+    let mut lines: Vec<String> = named
+        .map(|(id, names)| texts.locale.format(id, &[("seats", &seats(texts, names, MAX_MAIL_SEATS))]))
+        .collect();
     if !details.full_refund_until_local.is_empty() {
-        lines.push(fill(
-            if kind == Kind::HallChanged { &words.full_refund_after_move } else { &words.full_refund },
-            &[("time", &texts.moment(&details.full_refund_until_local))],
-        ));
+        let id =
+            if kind == Kind::HallChanged { "details.full_refund_after_move" } else { "details.full_refund" };
+        lines.push(texts.locale.format(id, &[("time", &texts.moment(&details.full_refund_until_local))]));
     }
     lines
 }

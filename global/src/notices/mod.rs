@@ -16,12 +16,12 @@ mod wording;
 use common::proto::notices::Notice;
 use common::{ReservationId, UserId, email};
 use jiff::{SignedDuration, Timestamp};
+use locales::Locale;
 use uuid::Uuid;
 
-use crate::language::Texts;
 use crate::mail::tickets::Enclosure;
 
-pub use texts::{of_kind, tickets_link};
+pub use texts::tickets_link;
 
 /// Notices about older events are dropped. The outbox remembers sent notices for longer, so a late repeat is
 /// not sent again.
@@ -121,13 +121,13 @@ impl<'a> ValidNotice<'a> {
     }
 
     /// What the outbox stores beside the text of the mail.
-    fn enclosure(&self, texts: &'static Texts) -> Option<String> {
+    fn enclosure(&self, locale: Locale) -> Option<String> {
         let details = self.notice.details.as_ref()?;
         let enclosure = Enclosure {
             company: details.shop.as_ref().and_then(|shop| shop.company_id.parse().ok()),
             order: self.order.clone(),
             poster: details.ticket.as_ref().map(|ticket| ticket.poster_digest.clone()).unwrap_or_default(),
-            summary: texts::summary(texts, self.notice),
+            summary: texts::summary(locale, self.notice),
         };
         serde_json::to_string(&enclosure).ok()
     }

@@ -8,6 +8,7 @@ use common::{UserId, email};
 use jiff::civil::Date;
 use lettre::message::header::ContentType;
 use lettre::message::{Attachment, Mailbox};
+use locales::Locale;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
@@ -15,9 +16,9 @@ use crate::app::App;
 use crate::client::Client;
 use crate::db;
 use crate::fault::Result;
-use crate::language::{Texts, fill};
 use crate::mail::failure::SendError;
 use crate::mail::outbox::{Claimed, Kind};
+use crate::mail::texts::Text;
 use crate::mail::transport::message_about;
 use crate::message_limits::{self, Channel};
 
@@ -43,7 +44,7 @@ pub async fn enqueue(app: &App, request: ReturnRequest) -> Result<Refusal> {
     };
     let staff = request.staff_id.parse::<UserId>().ok();
     let client = Client { address: request.staff_address.clone(), ..Client::default() };
-    let stored = compose(app.texts(Some(&request.language)), request);
+    let stored = compose(app.locale(Some(&request.language)), request);
     let text = serde_json::to_string(&stored).map_err(common::Problem::internal)?;
     let mut db = app.db().await?;
     let tx = db.transaction().await?;
@@ -61,11 +62,14 @@ pub async fn enqueue(app: &App, request: ReturnRequest) -> Result<Refusal> {
     Ok(Refusal::Unspecified)
 }
 
-fn compose(texts: &Texts, request: ReturnRequest) -> Stored {
-    let words = &texts.distributor_return;
+fn compose(locale: Locale, request: ReturnRequest) -> Stored {
     let dates = [&request.from, &request.to].map(|day| day.parse::<Date>().unwrap_or_default());
-    let [from, to] = dates.map(|day| day.strftime(&texts.date).to_string());
-    let period = if from == to { from } else { fill(&words.period, &[("from", &from), ("to", &to)]) };
+    let [from, to] = dates.map(|day| day.strftime(&locale.text("numeric.date")).to_string());
+    let period = if from == to {
+        from
+    } else {
+        locale.format("distributor_return.period", &[("from", &from), ("to", &to)])
+    };
     let film = |film: &ReturnFilm| {
         let heading = match film.external_ids.is_empty() {
             true => film.title.clone(),
@@ -73,7 +77,7 @@ fn compose(texts: &Texts, request: ReturnRequest) -> Stored {
         };
         let admissions = film.admissions.to_string();
         let figures = [("admissions", admissions.as_str()), ("gross", &film.gross), ("net", &film.net)];
-        format!("{heading}\n{}", fill(&words.figures, &figures))
+        format!("{heading}\n{}", locale.format("distributor_return.figures", &figures))
     };
     let films = request.films.iter().map(film).collect::<Vec<_>>().join("\n\n");
     let values = [
@@ -82,12 +86,8 @@ fn compose(texts: &Texts, request: ReturnRequest) -> Stored {
         ("period", &period),
         ("films", &films),
     ];
-    Stored {
-        subject: fill(&words.subject, &values),
-        body: fill(&words.body, &values),
-        file_name: format!("return-{}-{}.csv", dates[0], dates[1]),
-        file: request.file,
-    }
+    let Text { subject, body } = Text::new(locale, "distributor_return", &values);
+    Stored { subject, body, file_name: format!("return-{}-{}.csv", dates[0], dates[1]), file: request.file }
 }
 
 /// The mail of a row of the outbox.

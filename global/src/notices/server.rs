@@ -126,11 +126,11 @@ impl Server {
                     None => continue,
                 },
             };
-            let texts_of_language = self.app.texts(language);
+            let locale = self.app.locale(language);
             let (kind, user) = (notice.kind, notice.user());
             let free_order_by = notice.notice.free_order_by.parse().ok();
             if self.mail_enabled {
-                let text = texts::mail(texts_of_language, notice, &self.app.config.mail.link_url);
+                let text = texts::mail(locale, notice, &self.app.config.mail.link_url);
                 let stored = |json: String| {
                     if seals { tickets::seal(&self.app, notice.mail_id(), &json) } else { json }
                 };
@@ -145,11 +145,11 @@ impl Server {
                     text,
                     reservation: notice.reservation,
                     free_order_by,
-                    tickets: notice.enclosure(texts_of_language).map(stored),
+                    tickets: notice.enclosure(locale).map(stored),
                 });
             }
             if self.sms_enabled && wants_messages {
-                let text = texts::message(texts_of_language, notice);
+                let text = texts::message(locale, notice);
                 let (id, channel) = (notice.id, Channel::Sms);
                 // Only verified numbers get text messages, which need no further limit.
                 rows.push(NoticeRow {

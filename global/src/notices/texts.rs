@@ -1,12 +1,12 @@
 //! Composes notices about orders: a text message that mostly fits into 160 characters, and a mail with a link to
-//! the tickets. The words are in `texts/*.toml`.
+//! the tickets. The words are in `locales/*/notices.ftl`.
 
 use common::places::{is_anonymous, is_wheelchair_place};
 use common::proto::notices::Notice;
+use locales::Locale;
 
 use super::wording::Wording;
 use super::{Kind, ValidNotice, details};
-use crate::language::{self, Texts, fill};
 
 const MAX_NAME_CHARS: usize = 40;
 const MAX_SEATS: usize = 8;
@@ -14,27 +14,9 @@ const MAX_SEATS: usize = 8;
 pub(super) const MAX_MAIL_LINE_CHARS: usize = 200;
 pub(super) const MAX_MAIL_SEATS: usize = 60;
 
-/// The texts of a kind of notice.
-pub fn of_kind(texts: &'static Texts, kind: Kind) -> &'static language::Notice {
-    match kind {
-        Kind::OrderConfirmed => &texts.order_confirmed,
-        Kind::ShowCanceled => &texts.show_canceled,
-        Kind::ShowRescheduled => &texts.show_rescheduled,
-        Kind::HallChanged => &texts.hall_changed,
-        Kind::SeatsMoved => &texts.seats_moved,
-        Kind::TicketsExchanged => &texts.tickets_exchanged,
-        Kind::OrderCanceled => &texts.order_canceled,
-        Kind::OrderRefunded => &texts.order_refunded,
-        Kind::RefundOwed => &texts.refund_owed,
-        Kind::SeatsKept => &texts.seats_kept,
-        Kind::SeatsOffered => &texts.seats_offered,
-        Kind::SeatsReleased => &texts.seats_released,
-    }
-}
-
-pub fn message(texts: &'static Texts, valid: &ValidNotice<'_>) -> String {
+pub fn message(locale: Locale, valid: &ValidNotice<'_>) -> String {
     let notice = valid.notice;
-    let texts = &Wording { texts, formats: None };
+    let texts = &Wording { locale, formats: None };
     let name = |text: &str| truncate(text, MAX_NAME_CHARS);
     let values = [
         ("title", name(&notice.title)),
@@ -43,34 +25,34 @@ pub fn message(texts: &'static Texts, valid: &ValidNotice<'_>) -> String {
         ("hall", name(hall(notice))),
         ("seats", seats(texts, &notice.seats, MAX_SEATS)),
         ("old_seats", seats(texts, &notice.was_seats, MAX_SEATS)),
-        ("previous", previous_time(texts, notice, &texts.parts.previous_in_message)),
+        ("previous", previous_time(texts, notice, "parts.previous_in_message")),
         ("reference", name(&notice.reference)),
         ("deadline", deadline(texts, notice)),
     ];
-    fill_all(&of_kind(texts.texts, valid.kind).message, &values)
+    render(locale, valid.kind, "message", &values)
 }
 
 /// The body of a mail. `link_url` is the base URL of the customers' pages, or empty.
-pub fn mail(texts: &'static Texts, valid: &ValidNotice<'_>, link_url: &str) -> String {
+pub fn mail(locale: Locale, valid: &ValidNotice<'_>, link_url: &str) -> String {
     let notice = valid.notice;
-    let texts = &Wording::of(texts, notice);
+    let texts = &Wording::of(locale, notice);
     let line = |text: &str| truncate(text, MAX_MAIL_LINE_CHARS);
     let reference = line(&notice.reference);
     let total = match notice.total.as_str() {
         "" => String::new(),
-        total => fill(&texts.parts.total, &[("amount", &texts.money(total))]),
+        total => format!("\n{}", locale.format("parts.total", &[("amount", &texts.money(total))])),
     };
     let tickets = match (link_url.trim_end_matches('/'), valid.reservation, valid.user()) {
         // Without an account there is no page with the tickets.
         (_, _, None) => {
-            let attached = valid.order.as_ref().map(|_| texts.parts.tickets_attached.clone());
-            let at_cinema = fill(&texts.parts.tickets_at_cinema, &[("reference", &reference)]);
+            let attached = valid.order.as_ref().map(|_| locale.text("parts.tickets_attached"));
+            let at_cinema = locale.format("parts.tickets_at_cinema", &[("reference", &reference)]);
             attached.into_iter().chain([at_cinema]).collect::<Vec<_>>().join("\n\n")
         }
-        ("", ..) | (_, None, _) => texts.parts.tickets_in_account.clone(),
+        ("", ..) | (_, None, _) => locale.text("parts.tickets_in_account"),
         (base, Some(reservation), Some(_)) => {
             let link = tickets_link(base, reservation);
-            fill(&texts.parts.tickets_link, &[("link", &link)])
+            locale.format("parts.tickets_link", &[("link", &link)])
         }
     };
     let values = [
@@ -80,9 +62,9 @@ pub fn mail(texts: &'static Texts, valid: &ValidNotice<'_>, link_url: &str) -> S
         ("hall", line(hall(notice))),
         ("seats", seats(texts, &notice.seats, MAX_MAIL_SEATS)),
         ("old_seats", seats(texts, &notice.was_seats, MAX_MAIL_SEATS)),
-        ("previous", previous_time(texts, notice, &texts.parts.previous_in_mail)),
+        ("previous", previous_time(texts, notice, "parts.previous_in_mail")),
         ("reference", reference),
-        ("new_time", previous_time(texts, notice, &texts.parts.new_time)),
+        ("new_time", previous_time(texts, notice, "parts.new_time")),
         ("tickets", tickets),
         ("deadline", deadline(texts, notice)),
         ("page", page(texts, valid, link_url)),
@@ -90,12 +72,12 @@ pub fn mail(texts: &'static Texts, valid: &ValidNotice<'_>, link_url: &str) -> S
         ("old_show", old_show(texts, notice)),
         ("details", details::paragraphs(texts, valid)),
     ];
-    fill_all(&of_kind(texts.texts, valid.kind).body, &values)
+    render(locale, valid.kind, "body", &values) + "\n"
 }
 
 /// How the paragraph with the show and the seats begins in every language.
-pub fn summary(texts: &'static Texts, notice: &Notice) -> String {
-    let time = Wording::of(texts, notice).moment(&notice.starts_at_local);
+pub fn summary(locale: Locale, notice: &Notice) -> String {
+    let time = Wording::of(locale, notice).moment(&notice.starts_at_local);
     format!("{}\n{time}\n", truncate(&notice.title, MAX_MAIL_LINE_CHARS))
 }
 
@@ -103,10 +85,11 @@ pub fn summary(texts: &'static Texts, notice: &Notice) -> String {
 fn place(texts: &Wording, valid: &ValidNotice<'_>) -> String {
     let mut lines = vec![valid.notice.cinema.clone()];
     if let Some((order, formats)) = valid.order.as_ref().zip(texts.formats) {
-        lines.insert(0, order.facts.line(formats.language()));
+        lines.insert(0, papers::facts::line(&order.facts, formats.locale));
         lines.push(order.address.clone());
         lines.extend(
-            (valid.kind != Kind::HallChanged).then(|| format!("{}: {}", formats.words.hall, order.hall)),
+            (valid.kind != Kind::HallChanged)
+                .then(|| format!("{}: {}", formats.locale.text("ticket.hall"), order.hall)),
         );
     }
     let stated = lines.iter().filter(|line| !line.is_empty());
@@ -116,7 +99,11 @@ fn place(texts: &Wording, valid: &ValidNotice<'_>) -> String {
 fn food(texts: &Wording, valid: &ValidNotice<'_>) -> String {
     match valid.order.as_ref().filter(|order| !order.food.is_empty()).zip(texts.formats) {
         Some((order, formats)) => {
-            format!("\n{}: {}", formats.words.food, truncate(&order.food_line(), details::MAX_FACTS_CHARS))
+            format!(
+                "\n{}: {}",
+                formats.locale.text("ticket.food"),
+                truncate(&order.food_line(), details::MAX_FACTS_CHARS)
+            )
         }
         None => String::new(),
     }
@@ -129,8 +116,9 @@ fn deadline(texts: &Wording, notice: &Notice) -> String {
 /// The paragraph with the link to an unpaid reservation, if its customer can open one.
 fn page(texts: &Wording, valid: &ValidNotice<'_>, link_url: &str) -> String {
     let linked = valid.reservation.filter(|_| valid.user().is_some() && !link_url.is_empty());
-    let paragraph = |id| fill(&texts.parts.reservation_link, &[("link", &tickets_link(link_url, id))]);
-    linked.map(paragraph).unwrap_or_default()
+    let paragraph =
+        |id| texts.locale.format("parts.reservation_link", &[("link", &tickets_link(link_url, id))]);
+    linked.map(|id| paragraph(id) + "\n\n").unwrap_or_default()
 }
 
 fn hall(notice: &Notice) -> &str {
@@ -142,7 +130,9 @@ fn old_show(texts: &Wording, notice: &Notice) -> String {
     let title = notice.details.as_ref().map(|details| truncate(&details.was_title, MAX_MAIL_LINE_CHARS));
     let time = texts.moment(&notice.was_starts_at_local);
     let known = title.filter(|title| !title.is_empty());
-    known.map(|title| fill(&texts.parts.old_show, &[("title", &title), ("time", &time)])).unwrap_or_default()
+    known
+        .map(|title| texts.locale.format("parts.old_show", &[("title", &title), ("time", &time)]))
+        .unwrap_or_default()
 }
 
 /// The page with the tickets of an order.
@@ -150,9 +140,9 @@ pub fn tickets_link(link_url: &str, reservation: impl std::fmt::Display) -> Stri
     format!("{}/account/tickets?reservation={reservation}", link_url.trim_end_matches('/'))
 }
 
-fn fill_all(template: &str, values: &[(&str, String)]) -> String {
+fn render(locale: Locale, kind: Kind, part: &str, values: &[(&str, String)]) -> String {
     let values: Vec<(&str, &str)> = values.iter().map(|(name, value)| (*name, value.as_str())).collect();
-    fill(template, &values)
+    locale.format(&format!("{}.{part}", kind.as_str()), &values)
 }
 
 /// A single line, truncated to `longest` characters.
@@ -164,30 +154,26 @@ pub(super) fn truncate(text: &str, longest: usize) -> String {
     }
 }
 
-/// The previous time in this template, if it is known.
-fn previous_time(texts: &Wording, notice: &Notice, template: &str) -> String {
+/// The previous time in the text `id`, if it is known.
+fn previous_time(texts: &Wording, notice: &Notice, id: &str) -> String {
     match notice.was_starts_at_local.as_str() {
         "" => String::new(),
-        local => fill(template, &[("time", &texts.moment(local))]),
+        local => texts.locale.format(id, &[("time", &texts.moment(local))]),
     }
 }
 
 pub(super) fn seats(texts: &Wording, names: &[String], most: usize) -> String {
     if names.iter().all(|name| is_anonymous(name)) {
         let wheelchairs = names.iter().filter(|name| is_wheelchair_place(name)).count();
-        let counts =
-            [(&texts.parts.places, names.len() - wheelchairs), (&texts.parts.wheelchair_places, wheelchairs)];
+        let counts = [("parts.places", names.len() - wheelchairs), ("parts.wheelchair_places", wheelchairs)];
         let counted = counts.into_iter().filter(|(_, count)| *count > 0);
-        return counted
-            .map(|(text, count)| fill(text, &[("count", &count.to_string())]))
-            .collect::<Vec<_>>()
-            .join(", ");
+        return counted.map(|(id, count)| texts.locale.plural(id, count, &[])).collect::<Vec<_>>().join(", ");
     }
     let named: Vec<String> = names.iter().take(most).map(|name| truncate(name, MAX_NAME_CHARS)).collect();
     let named = named.join(" ");
     match names.len().saturating_sub(most) {
         0 => named,
-        more => fill(&texts.parts.more_seats, &[("seats", &named), ("count", &more.to_string())]),
+        more => texts.locale.plural("parts.more_seats", more, &[("seats", &named)]),
     }
 }
 
@@ -217,8 +203,8 @@ mod tests {
         }
     }
 
-    fn english() -> &'static Texts {
-        language::texts([])
+    fn english() -> Locale {
+        Locale::default()
     }
 
     fn message_for(kind: Kind) -> String {
@@ -265,7 +251,8 @@ mod tests {
             {
                 assert!(text.contains(fact), "{kind:?}: {fact} in {text}");
             }
-            assert!(of_kind(english(), kind).subject.is_ascii() && text.lines().all(|line| line.len() < 900));
+            let subject = english().text(&format!("{}.subject", kind.as_str()));
+            assert!(subject.is_ascii() && text.lines().all(|line| line.len() < 900));
             let link =
                 format!("\nhttps://tickets.example/account/tickets?reservation={}\n", notice.reservation_id);
             let is_loss = matches!(
@@ -323,9 +310,9 @@ mod tests {
         Refund { amount: amount.into(), way: way.into(), reference: String::new() }
     }
 
-    fn mail_with(texts: &'static Texts, kind: Kind, details: Details) -> String {
+    fn mail_with(locale: Locale, kind: Kind, details: Details) -> String {
         let notice = Notice { details: Some(details), ..notice(kind) };
-        mail(texts, &ValidNotice::parse(&notice).unwrap(), "")
+        mail(locale, &ValidNotice::parse(&notice).unwrap(), "")
     }
 
     #[test]
@@ -353,7 +340,7 @@ mod tests {
         let (attributes, note) = (vec!["relaxed".into()], "With a talk".into());
         let facts = Some(common::proto::notices::ShowFacts { attributes, note, ..Default::default() });
         let text = mail_with(
-            language::texts([Some("de")]),
+            Locale::negotiate(["de"]),
             Kind::OrderConfirmed,
             Details { facts, ..Details::default() },
         );
@@ -384,7 +371,7 @@ mod tests {
             for kind in Kind::ALL.into_iter().filter(|kind| *kind != Kind::SeatsMoved) {
                 let of_way = |way| {
                     let details = Details { refunds: vec![refund("1.250 KWD", way)], ..Details::default() };
-                    mail_with(language::texts([Some(tag)]), kind, details)
+                    mail_with(Locale::negotiate([tag]), kind, details)
                 };
                 let mails = std::collections::BTreeSet::from(ways.map(of_way));
                 assert_eq!(mails.len(), ways.len(), "{tag} {kind:?}");
@@ -424,7 +411,7 @@ mod tests {
     fn a_notice_is_written_in_the_customers_language() {
         let notice = notice(Kind::ShowRescheduled);
         let valid = ValidNotice::parse(&notice).unwrap();
-        let german = language::texts([Some("de-CH")]);
+        let german = Locale::negotiate(["de-CH"]);
         assert_eq!(
             message(german, &valid),
             "Marquee: neue Zeit: The Wizard of Oz, 01.03.2027, 20:15 Uhr, Lichtburg, nicht 28.02.2027, 18:00 Uhr. \

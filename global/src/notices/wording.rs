@@ -1,33 +1,23 @@
 //! The texts of a notice in its customer's language, with the formats of its cinema's country.
 
-use std::ops::Deref;
-
 use common::proto::notices::Notice;
 use jiff::civil::DateTime;
+use locales::Locale;
 use papers::Formats;
 
 use super::texts::{MAX_MAIL_LINE_CHARS, truncate};
-use crate::language::{Texts, tag_of};
 
 pub struct Wording {
-    pub texts: &'static Texts,
+    pub locale: Locale,
     /// `None`: the language's numeric formats apply. Text messages have no room for others, and a region of version 2 names no
     /// country.
     pub formats: Option<Formats>,
 }
 
-impl Deref for Wording {
-    type Target = Texts;
-
-    fn deref(&self) -> &Texts {
-        self.texts
-    }
-}
-
 impl Wording {
-    pub fn of(texts: &'static Texts, notice: &Notice) -> Self {
+    pub fn of(locale: Locale, notice: &Notice) -> Self {
         let shop = notice.details.as_ref().and_then(|details| details.shop.as_ref());
-        Self { texts, formats: shop.map(|shop| Formats::new(tag_of(texts), &shop.country)) }
+        Self { locale, formats: shop.map(|shop| Formats::of(locale, &shop.country)) }
     }
 
     /// `local`: RFC 3339 with the cinema's offset.
@@ -35,7 +25,7 @@ impl Wording {
         let minutes: String = local.chars().take(16).collect();
         match (minutes.parse::<DateTime>(), self.formats) {
             (Ok(_), Some(formats)) => formats.moment(local),
-            (Ok(time), None) => time.strftime(&self.time).to_string(),
+            (Ok(time), None) => time.strftime(&self.locale.text("numeric.time")).to_string(),
             (Err(_), _) => minutes.replace(|c: char| c == 'T' || c.is_control(), " "),
         }
     }

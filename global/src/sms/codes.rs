@@ -12,7 +12,6 @@ use uuid::Uuid;
 
 use crate::db;
 use crate::fault::Result;
-use crate::language::{Texts, fill};
 
 const LIFETIME_SECS: f64 = 600.0;
 /// Tries per code. An attacker who guesses needs 200,000 codes on average to hit one of the million values.
@@ -21,10 +20,6 @@ const MAX_TRIES: i32 = 5;
 /// The name under which requests for codes, and tries, are throttled.
 pub fn throttle_name(user: UserId) -> String {
     format!("phone of {user}")
-}
-
-pub fn text(texts: &Texts, code: &str) -> String {
-    fill(&texts.phone_code.message, &[("code", code)])
 }
 
 /// All codes are equally likely, except for a bias of one in billions.

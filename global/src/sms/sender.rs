@@ -91,7 +91,7 @@ async fn attempt(
             let Some(code) = codes::activate(&db, &app.sealing, claimed.id, user, &to).await? else {
                 return Ok(Ok(Outcome::Dropped));
             };
-            (to, codes::text(app.texts(language.as_deref()), &code))
+            (to, app.locale(language.as_deref()).format("phone_code.message", &[("code", &code)]))
         }
         (_, Some(text)) => match store::sms_number(&db, user).await? {
             Some(to) => (to, text.clone()),

@@ -9,10 +9,10 @@ mod ticket;
 mod typesetting;
 
 use common::language::accepted;
+use locales::Locale;
 
 use self::document::{Document, HEIGHT, INK, INNER, MARGIN, SOFT};
 use self::typesetting::{Column, Style, Typesetter, typesetter};
-use crate::words::WORDS;
 use crate::{Brand, Formats, Order, Picture};
 
 pub struct Sheet<'a> {
@@ -42,11 +42,9 @@ impl<'a> Sheet<'a> {
     }
 
     fn set(&self, typesetter: &mut Typesetter, languages: &str) -> anyhow::Result<Vec<u8>> {
-        let can_print = |tag: &&str| WORDS.find(tag).is_some_and(|words| typesetter.can_print(&words.seat));
-        let formats = Formats::new(
-            accepted(languages).into_iter().find(can_print).unwrap_or("en"),
-            &self.order.country,
-        );
+        let can_print = |locale: &Locale| typesetter.can_print(&locale.plural("ticket.seats", 1, &[]));
+        let locale = accepted(languages).into_iter().filter_map(Locale::find).find(can_print);
+        let formats = Formats::of(locale.unwrap_or_default(), &self.order.country);
         let mut document = Document::new(typesetter);
         ticket::draw(&mut document, self, formats);
         for receipt in &self.order.receipts {
@@ -55,7 +53,7 @@ impl<'a> Sheet<'a> {
         document.finish(
             &format!("{}, {}", self.order.title, self.order.reference),
             &self.brand.name,
-            formats.language(),
+            formats.locale.tag(),
         )
     }
 

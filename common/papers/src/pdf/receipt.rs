@@ -9,17 +9,18 @@ use crate::{Formats, Receipt, ReceiptLine, Subject};
 const BOTTOM: f32 = 100.0;
 
 pub fn draw<'a>(document: &mut Document<'a>, sheet: &Sheet<'a>, receipt: &Receipt, formats: Formats) {
-    let words = formats.words;
+    let locale = formats.locale;
     document.next_page();
     let mut column = sheet.frame(document, formats);
     heading(document, &mut column, &sheet.order.booking(formats), receipt, formats);
     let mut rows: Vec<_> =
         receipt.lines.iter().map(|line| (label(line, formats), &line.gross, plain(9.0, 3), INK)).collect();
-    rows.push((words.total.clone(), &receipt.total, bold(12.0, 1), INK));
+    rows.push((locale.text("receipt.total"), &receipt.total, bold(12.0, 1), INK));
     for tax in &receipt.taxes {
-        rows.push((format!("{} ({})", words.net, formats.percent(tax.ppm)), &tax.net, plain(8.0, 1), SOFT));
+        let net = format!("{} ({})", locale.text("receipt.net"), formats.percent(tax.ppm));
+        rows.push((net, &tax.net, plain(8.0, 1), SOFT));
         for (name, ppm, amount) in &tax.parts {
-            let name = if name.is_empty() { &words.tax } else { name };
+            let name = if name.is_empty() { locale.text("receipt.tax") } else { name.clone() };
             rows.push((format!("{name} {}", formats.percent(*ppm)), amount, plain(8.0, 2), SOFT));
         }
     }
@@ -45,12 +46,13 @@ fn heading(
     receipt: &Receipt,
     formats: Formats,
 ) {
-    let words = formats.words;
-    let name = if receipt.total.starts_with('-') { &words.credit_note } else { &words.receipt };
-    let tax_id = receipt.tax_id.as_ref().map(|id| format!("{}: {id}", words.tax_id)).unwrap_or_default();
+    let locale = formats.locale;
+    let name =
+        locale.text(if receipt.total.starts_with('-') { "receipt.credit_note" } else { "receipt.title" });
+    let tax_id = receipt.tax_id.as_ref().map(|id| format!("{}: {id}", locale.text("receipt.tax_id")));
     for (title, size, lines) in [
-        (name, 20.0, [receipt.number.as_str(), &formats.moment(&receipt.issued_at_local)]),
-        (&receipt.seller, 9.0, [&receipt.address, &tax_id]),
+        (&name, 20.0, [receipt.number.as_str(), &formats.moment(&receipt.issued_at_local)]),
+        (&receipt.seller, 9.0, [&receipt.address, &tax_id.unwrap_or_default()]),
         (&receipt.title, 9.0, [&formats.moment(&receipt.starts_at_local), booking]),
     ] {
         document.text(column, title, bold(size, 3), INK);
@@ -61,13 +63,13 @@ fn heading(
 }
 
 fn label(line: &ReceiptLine, formats: Formats) -> String {
-    let words = formats.words;
+    let locale = formats.locale;
     let name = match &line.subject {
-        Subject::Category(name) => words.categories.get(name).unwrap_or(name),
-        Subject::Named(name) => name,
-        Subject::CancellationFee => &words.cancellation_fee,
-        Subject::Refund => &words.refund,
-        Subject::Rounding => &words.rounding,
+        Subject::Category(name) => formats.category(name),
+        Subject::Named(name) => name.clone(),
+        Subject::CancellationFee => locale.text("receipt.cancellation_fee"),
+        Subject::Refund => locale.text("receipt.refund"),
+        Subject::Rounding => locale.text("receipt.rounding"),
     };
     let count = if line.quantity == 0 { String::new() } else { format!("{} × ", line.quantity) };
     let rate =

@@ -3,7 +3,7 @@
 use super::document::{Document, INK, INNER, LINE, MARGIN, SOFT};
 use super::typesetting::Column;
 use super::{Sheet, bold, plain};
-use crate::{Formats, Order};
+use crate::{Formats, Order, facts};
 
 const POSTER_WIDTH: f32 = 88.0;
 const TEAR: f32 = 292.0;
@@ -23,7 +23,7 @@ pub fn draw<'a>(document: &mut Document<'a>, sheet: &Sheet<'a>, formats: Formats
     document.text(&mut column, &formats.time(&order.starts_at_local), bold(18.0, 1), INK);
     column.top -= 4.0;
     document.text(&mut column, &order.delay(formats), bold(8.0, 1), INK);
-    document.text(&mut column, &order.facts.line(formats.language()), plain(8.0, 3), SOFT);
+    document.text(&mut column, &facts::line(&order.facts, formats.locale), plain(8.0, 3), SOFT);
     places(document, order, formats);
     for dash in 0..44_u8 {
         document.bar(Column { left: MARGIN + f32::from(dash) * 8.07, top: TEAR, width: 4.5 }, 1.0, LINE);
@@ -32,7 +32,7 @@ pub fn draw<'a>(document: &mut Document<'a>, sheet: &Sheet<'a>, formats: Formats
     let mut notes =
         Column { left: MARGIN + CODE_SIDE + 20.0, top: TEAR - 16.0, width: INNER - CODE_SIDE - 20.0 };
     for (label, text) in order.notes(formats) {
-        document.text(&mut notes, label, plain(7.5, 1), SOFT);
+        document.text(&mut notes, &label, plain(7.5, 1), SOFT);
         let is_long = document.width(&text, plain(9.0, 1)) > notes.width * 2.4;
         document.text(&mut notes, &text, if is_long { plain(7.0, 4) } else { plain(9.0, 3) }, INK);
         notes.top -= 8.0;
@@ -63,7 +63,7 @@ fn code(document: &mut Document<'_>, sheet: &Sheet<'_>, formats: Formats) {
     if sheet.modules.is_empty() {
         document.bar(column, 5.0, INK);
         column.top -= 8.0;
-        document.text(&mut column, &formats.words.void, bold(28.0, 1), INK);
+        document.text(&mut column, &formats.locale.text("ticket.void"), bold(28.0, 1), INK);
         document.bar(Column { top: column.top - 20.0, ..column }, 5.0, INK);
         column.top -= 32.0;
     } else {
@@ -80,7 +80,7 @@ fn code(document: &mut Document<'_>, sheet: &Sheet<'_>, formats: Formats) {
         }
         page.fill_nonzero().restore_state();
         column.top -= CODE_SIDE + 11.0;
-        document.text(&mut column, sheet.order.caption(formats), bold(9.0, 1), INK);
+        document.text(&mut column, &sheet.order.caption(formats), bold(9.0, 1), INK);
     }
     document.text(&mut column, &sheet.order.booking(formats), plain(9.0, 1), INK);
 }

@@ -99,13 +99,13 @@ impl Apple {
     /// The serial number is the reservation's id, so a pass that is added again replaces the old one.
     fn description(&self, order: &Order, brand: &Brand, formats: Formats) -> Value {
         let rgb = |[red, green, blue]: [u8; 3]| format!("rgb({red}, {green}, {blue})");
-        let fields = |group: &str, all: Vec<(&str, String)>| -> Vec<Value> {
+        let fields = |group: &str, all: Vec<(String, String)>| -> Vec<Value> {
             let field =
                 |(n, (label, value))| json!({"key": format!("{group}{n}"), "label": label, "value": value});
             all.into_iter().enumerate().map(field).collect()
         };
         let mut back = order.notes(formats);
-        back.push((&formats.words.seats, order.seat_names(formats)));
+        back.push((formats.locale.text("ticket.seat_list"), order.seat_names(formats)));
         back.extend(brand.links(formats).map(|(name, url)| (name, url.to_owned())));
         json!({
             "formatVersion": 1,
@@ -114,7 +114,7 @@ impl Apple {
             "serialNumber": order.id,
             "organizationName": brand.name,
             "logoText": brand.caption(),
-            "description": format!("{}: {}", formats.words.tickets, order.title),
+            "description": format!("{}: {}", formats.locale.text("ticket.tickets"), order.title),
             "backgroundColor": rgb(brand.colour),
             "foregroundColor": rgb(brand.on_colour()),
             "labelColor": rgb(brand.on_colour()),
@@ -127,8 +127,8 @@ impl Apple {
                 "altText": order.reference,
             }],
             "eventTicket": {
-                "primaryFields": fields("film", vec![(&formats.words.film, order.title.clone())]),
-                "secondaryFields": fields("start", vec![(&formats.words.start, formats.moment(&order.starts_at_local))]),
+                "primaryFields": fields("film", vec![(formats.locale.text("ticket.film"), order.title.clone())]),
+                "secondaryFields": fields("start", vec![(formats.locale.text("ticket.start"), formats.moment(&order.starts_at_local))]),
                 "auxiliaryFields": fields("place", order.places(formats)),
                 "backFields": fields("note", back),
             },

@@ -60,7 +60,7 @@ impl Google {
             _ => text.to_owned(),
         };
         let worded =
-            |text: &str| json!({"defaultValue": {"language": formats.language(), "value": cut(text)}});
+            |text: &str| json!({"defaultValue": {"language": formats.locale.tag(), "value": cut(text)}});
         let class = self.with_id(json!({
             "issuerName": cut(&brand.name),
             "reviewStatus": "UNDER_REVIEW",

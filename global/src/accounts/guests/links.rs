@@ -16,7 +16,6 @@ use crate::accounts::rules;
 use crate::app::App;
 use crate::client::Client;
 use crate::fault::Result;
-use crate::language::fill;
 use crate::mail::outbox::{self, Kind};
 use crate::mail::texts::Text;
 use crate::mail::tokens::{self, Purpose};
@@ -65,7 +64,7 @@ pub async fn compose(
     let db = app.db().await?;
     let guests = store::with_tickets(&db, &app.sealing, address).await?;
     let Some(newest) = guests.first() else { return Ok(None) };
-    let texts = app.texts(newest.language.as_deref());
+    let locale = app.locale(newest.language.as_deref());
     language.clone_from(&newest.language);
     let mut links = Vec::new();
     for guest in &guests {
@@ -79,9 +78,8 @@ pub async fn compose(
             orders::bind(&db, &token, order).await?;
         }
         let link = format!("{base}/account/tickets?token={token}");
-        let date = guest.opened_at.strftime(&texts.date).to_string();
-        links.push(fill(&texts.guest_links.link, &[("date", &date), ("link", &link)]));
+        let date = guest.opened_at.strftime(&locale.text("numeric.date")).to_string();
+        links.push(locale.format("guest_links.link", &[("date", &date), ("link", &link)]));
     }
-    let body = fill(&texts.guest_links.body, &[("links", &links.join("\n\n"))]);
-    Ok(Some(Text { subject: &texts.guest_links.subject, body }))
+    Ok(Some(Text::new(locale, "guest_links", &[("links", &links.join("\n\n"))])))
 }
