@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use crate::columns::{self, Assigned};
-use crate::names::{Name, is_named};
+use crate::names::{Name, is_first_value, is_named};
 use crate::row::plain;
 use crate::statuses::is_part_of_address;
 use crate::{Field, Kind, Layout, Question, Refusal, Report, Row, Tier};
@@ -19,6 +19,13 @@ struct Sample {
     distinct: BTreeSet<String>,
     /// Of all values in their order.
     hash: DefaultHasher,
+    has_row_without_digits: bool,
+}
+
+/// `5.00` equals `5`, and `6001 2233` equals `60012233`.
+fn comparable(value: &str) -> String {
+    let number = value.parse::<f64>().ok().filter(|_| value.contains('.'));
+    number.map_or_else(|| value.replace(' ', ""), |number| number.to_string())
 }
 
 impl Sample {
@@ -76,7 +83,9 @@ impl Assignment {
         for row in rows.take(MAX_SAMPLED_ROWS) {
             for at in &candidates {
                 let (sample, value) = (&mut samples[*at], row.cells.get(*at).and_then(plain));
-                value.hash(&mut sample.hash);
+                value.as_deref().map(comparable).hash(&mut sample.hash);
+                sample.has_row_without_digits |=
+                    value.as_ref().is_none_or(|value| !value.contains(char::is_numeric));
                 if sample.distinct.len() < MAX_DISTINCT_VALUES {
                     sample.distinct.extend(value);
                 }
@@ -182,8 +191,15 @@ impl Assignment {
             let is_peer = self.tier(*at, field) == tier
                 && (other.has_digits() || !own.has_digits())
                 && self.names[*at].has_minor_unit() == self.names[best].has_minor_unit();
+            // Beside long codes, short values are row numbers or flags.
+            let is_too_short = field.required
+                && field.kind == Kind::Text
+                && own.distinct.iter().all(|value| value.len() >= 8)
+                && other.distinct.iter().all(|value| value.len() <= 4);
             (is_peer || (tier == Some(Tier::Vague) && self.is_suspect(*at, field)))
                 && !other.distinct.is_empty()
+                && !is_too_short
+                && !(field.kind == Kind::Amount && is_first_value(&self.names[*at].written))
                 && other.fits(field)
                 && other.hash.finish() != own.hash.finish()
         };
@@ -210,8 +226,13 @@ impl Assignment {
         line: u64,
         report: &mut Report,
     ) -> Result<(), Refusal> {
+        let implying =
+            self.assigned.iter().position(|own| own.is_some_and(|own| own.name == field.implied_by));
+        if implying.is_some_and(|at| !self.samples[at].has_row_without_digits) {
+            return Ok(());
+        }
         let suspects: Vec<usize> = self.ignored().filter(|at| self.is_suspect(*at, field)).collect();
-        for at in suspects {
+        for &at in &suspects {
             self.settled[at] = true;
             let name = &self.names[at].written;
             let text = format!("How is the column \"{name}\" to be read?");
@@ -220,6 +241,12 @@ impl Assignment {
                 .choice("ignore", "ignore it");
             if report.ask(question)? == field.name {
                 self.assigned[at] = Some(field);
+                if suspects.last() != Some(&at) {
+                    report.warn(format!(
+                        "only \"{name}\" is read as `{}`; columns are not added up",
+                        field.name
+                    ));
+                }
                 break;
             }
         }

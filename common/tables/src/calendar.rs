@@ -117,7 +117,11 @@ impl Row {
         let start = written.split('-').next().unwrap_or_default();
         if start.contains(['a', 'p']) {
             Clock::Twelve
-        } else if !(1..=12).contains(&time.hour()) || start.starts_with('t') || self.offset(field).is_some() {
+        } else if !(1..=12).contains(&time.hour())
+            || start.starts_with('t')
+            || self.offset(field).is_some()
+            || self.is_day_fraction(&text)
+        {
             Clock::TwentyFour
         } else if start.starts_with('0') {
             Clock::Padded

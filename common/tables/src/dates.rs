@@ -72,7 +72,7 @@ pub fn read(text: &str, order: Option<Order>) -> Result<Date, String> {
 /// Every date that the text can mean; with its order, if that tells something about other dates of the column.
 pub fn meanings(text: &str) -> Vec<(Option<Order>, Date)> {
     let (folded, _) = times::split(text);
-    if let Some(days) = whole(folded).filter(|days| SERIALS.contains(days)) {
+    if let Some(days) = serial(folded) {
         return Date::constant(1899, 12, 30)
             .checked_add(Span::new().days(days))
             .into_iter()
@@ -116,6 +116,11 @@ pub fn meanings(text: &str) -> Vec<(Option<Order>, Date)> {
         }
     };
     certain.into_iter().map(|date| (None, date)).collect()
+}
+
+/// The day of a spreadsheet's number, whose decimals are the time: `46555`, `46555.75`.
+pub fn serial(text: &str) -> Option<i64> {
+    whole(text).or_else(|| Some(times::day_fraction(text)?.0)).filter(|days| SERIALS.contains(days))
 }
 
 /// The words and numbers of a date.

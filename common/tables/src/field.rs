@@ -38,6 +38,7 @@ pub struct Field {
     pub(crate) fits: Option<fn(&str) -> bool>,
     pub(crate) suspect_words: &'static [&'static str],
     pub(crate) matters: fn(&[&str]) -> bool,
+    pub(crate) implied_by: &'static str,
 }
 
 fn may_be_date(text: &str) -> bool {
@@ -58,6 +59,7 @@ impl Field {
             fits: None,
             suspect_words: &[],
             matters: |_| false,
+            implied_by: "",
         }
     }
 
@@ -113,6 +115,12 @@ impl Field {
     #[must_use]
     pub const fn suspect(self, suspect_words: &'static [&'static str], matters: fn(&[&str]) -> bool) -> Self {
         Self { suspect_words, matters, ..self }
+    }
+
+    /// No column is suspect if every row has digits in this other field, as seats settle a quantity.
+    #[must_use]
+    pub const fn implied_by(self, implied_by: &'static str) -> Self {
+        Self { implied_by, ..self }
     }
 
     /// How well a column's key names the field; the lowest is best.

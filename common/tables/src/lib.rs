@@ -36,6 +36,7 @@ pub use self::calendar::{Clock, Yearless, is_day, weekday};
 pub use self::cell::text_cell;
 pub use self::expiry::{Expiry, may_have_expired};
 pub use self::field::{Field, Kind, Layout, Tier};
+pub use self::names::is_first_value;
 pub use self::report::{
     Balances, Change, Choice, Column, Format, Outcome, Question, Refusal, Report, RowReport,
 };

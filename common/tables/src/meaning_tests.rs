@@ -144,3 +144,36 @@ fn a_footnote_is_no_row_but_a_lone_title_is() {
         ("code,value\nUnknown,Unknown\nNA,NA", "", "ok ok"),
     ]);
 }
+
+#[test]
+fn what_the_file_settles_is_no_question() {
+    check(&[
+        ("code,Value,Amount\nA,5,5.00", "", "500"),
+        ("code,Payment status,Seat status\nA,Cash,Reserved", "", "ok"),
+        ("code,Refund protection,Cancel by,Cancel URL,Closed captions\nA,yes,2027-01-05,/c/1,yes", "", "ok"),
+        ("code,Note\nA,replaces a stolen card\nB,reported stolen", "", "ok open-question status-column.2"),
+        ("code,Seat status\nA,refunded", "", "open-question status-column.2"),
+        ("code,Closed\nA,no\nB,yes", "", "ok open-question status-column.2"),
+    ]);
+}
+
+#[test]
+fn the_decimals_of_a_serial_date_are_its_time() {
+    const FIELDS: &[Field] = &[Field::date("date", &[]).required(), Field::text("time", &[])];
+    for (cells, field, expected) in [
+        ("46555.75|", "date", Ok("18:00:00")),
+        ("46555,3958333|", "date", Ok("09:30:00")),
+        ("46555.84|", "date", Err("bad-time")),
+        ("46555|0.8125", "time", Ok("19:30:00")),
+        ("46555|0.30", "time", Ok("00:30:00")),
+        ("2027-06-17|0.5", "time", Err("bad-time")),
+    ] {
+        let file = format!("date|time\n{cells}\n");
+        let table = read(file.as_bytes(), FIELDS, 10, &Options::default()).unwrap();
+        let row = table.rows().flatten().next().unwrap();
+        assert_eq!(row.date("date"), Ok(Some(jiff::civil::date(2027, 6, 17))), "{cells}");
+        let time = row.time(field).map(Option::unwrap).map_err(|why| why.code);
+        assert_eq!(time, expected.map(|time| time.parse().unwrap()), "{cells}");
+        assert!(time.iter().all(|time| row.clock(field, *time) == Clock::TwentyFour), "{cells}");
+    }
+}

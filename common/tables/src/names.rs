@@ -21,6 +21,15 @@ pub fn is_in(list: &str, word: &str) -> bool {
     list.split_ascii_whitespace().any(|known| known == word)
 }
 
+/// Whether a column has what a card was worth at first, as `Opening balance` does.
+pub fn is_first_value(name: &str) -> bool {
+    let key = key(name);
+    let mut rests = ["initial", "original", "opening", "starting", "anfangs"]
+        .into_iter()
+        .filter_map(|word| key.strip_prefix(word));
+    rests.any(|rest| is_in("value balance amount wert guthaben betrag", rest))
+}
+
 #[derive(Clone, Debug)]
 pub struct Name {
     pub written: String,

@@ -10,7 +10,7 @@ use types::text::{fold, shortened, trim};
 use crate::dates::{self, Order};
 use crate::names::Name;
 use crate::numbers::{Written, is_unit_of, whole};
-use crate::{Cell, Field, Refusal, Tier, times};
+use crate::{Cell, Field, Kind, Refusal, Tier, times};
 
 /// No date, time or number is longer.
 const MAX_VALUE_CHARS: usize = 80;
@@ -171,6 +171,10 @@ impl Row {
     /// The time of day, also after a date. `None` for a date alone.
     pub fn time(&self, field: &str) -> Result<Option<Time>, Refusal> {
         let time = self.read(field, ("bad-time", "write it as 20:15"), |text, _, cell| {
+            if self.is_day_fraction(text) {
+                let time = times::day_fraction(text).and_then(|(_, time)| time);
+                return time.map(Some).ok_or_else(|| "was rounded by a spreadsheet".to_owned());
+            }
             // A spreadsheet has made 20.3 of `20.30`. Below 1 it is a part of a day.
             if cell.is_number && text.contains('.') && !text.starts_with("0.") && text.len() <= 5 {
                 let padded = format!("{:.2}", text.parse::<f64>().unwrap_or_default());
@@ -190,6 +194,17 @@ impl Row {
             }
         });
         time.map(Option::flatten)
+    }
+
+    /// `46555.75`, and beside such a date `0.75`. But `0.30` is half past midnight.
+    pub(crate) fn is_day_fraction(&self, text: &str) -> bool {
+        let is_serial = |place: &Place| {
+            place.field.kind == Kind::Date && dates::serial(self.text(place.field.name)).is_some()
+        };
+        match times::day_fraction(text) {
+            Some((0, _)) => times::time(text).is_none() && self.places.iter().any(is_serial),
+            _ => whole(text).is_none() && dates::serial(text).is_some(),
+        }
     }
 
     /// The offset from UTC, if the time states one.

@@ -46,6 +46,18 @@ pub fn time(text: &str) -> Option<(Time, Option<Offset>)> {
     }
 }
 
+/// `46555.75` as its days and 18:00. There is no time if the decimals seem to be rounded, as `.84` is for 20:15.
+pub fn day_fraction(text: &str) -> Option<(i64, Option<Time>)> {
+    let (days, decimals) = text.split_once(['.', ','])?;
+    let minutes = format!("0.{decimals}").parse::<f64>().ok().filter(|_| !decimals.contains('e'))? * 1440.0;
+    let full = minutes.round() as i16;
+    let is_exact = (minutes - f64::from(full)).abs() < 0.1 && (full % 5 == 0 || decimals.len() >= 5);
+    Some((
+        days.parse().ok()?,
+        Time::new((full / 60) as i8, (full % 60) as i8, 0, 0).ok().filter(|_| is_exact),
+    ))
+}
+
 fn start_of_period(start: &str, end: &str) -> Option<Time> {
     // `10-11` may be a part of a date.
     let start = clock(start).filter(|_| start.trim().parse::<u8>().is_err())?;

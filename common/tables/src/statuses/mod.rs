@@ -8,7 +8,10 @@ use std::collections::HashSet;
 
 use types::text::shortened;
 
-use self::words::{ADDRESS, ENDS, FOREIGN, KEEPS, MAY_END, MONEY, NO, OWN, PAID, STATUS, VALID, VOID, YES};
+use self::words::{
+    ADDRESS, ENDS, FOREIGN, KEEPS, MAY_END, MONEY, NEGATION, NO, OWN, PAID, REMARK, REMARKED_END, STATUS,
+    VALID, VOID, YES,
+};
 use crate::expiry::is_no_date;
 use crate::names::{Name, is_in};
 use crate::numbers::Written;
@@ -39,6 +42,8 @@ enum Role {
     Paid,
     /// A negative amount may be a refund.
     Money,
+    /// Free text, such as `reported stolen`.
+    Remark,
     /// Its name tells nothing, but it may have a word such as `refunded`.
     Other,
 }
@@ -99,6 +104,8 @@ pub(crate) fn is_part_of_address(name: &Name, all: &[Name], values: &[&str]) -> 
 fn role_of(name: &Name, flags: &str) -> Option<(Role, bool)> {
     let is_only = |words: &str| has_any(name, words) && is_made_of(&name.key, &[words, OWN]);
     Some(match () {
+        // Its key contains `seats` by chance.
+        () if name.key == "seatstatus" => (Role::Other, false),
         () if has_any(name, FOREIGN) => return None,
         () if has_any(name, ENDS) || has_any(name, flags) => (Role::Ends, is_only(ENDS) || is_only(flags)),
         () if has_any(name, MAY_END) => (Role::MayEnd, false),
@@ -108,6 +115,7 @@ fn role_of(name: &Name, flags: &str) -> Option<(Role, bool)> {
         () if is_only(KEEPS) => (Role::Keeps, true),
         () if is_only(PAID) => (Role::Paid, false),
         () if is_only(MONEY) => (Role::Money, false),
+        () if has_any(name, REMARK) => (Role::Remark, false),
         () => (Role::Other, false),
     })
 }
@@ -183,6 +191,7 @@ impl Statuses {
         let is_no = || is_in(NO, value) || value == "0.0";
         let is_zero =
             || Written::new(value).is_some_and(|number| number.digits.chars().all(|c| "0.,".contains(c)));
+        let says = |list| value.split(|c: char| !c.is_alphabetic()).any(|word| is_in(list, word));
         match role {
             Role::Status { .. } if is_void => Some(Sign::Void),
             Role::Status { has_codes: false } if is_no() => Some(Sign::Void),
@@ -192,7 +201,9 @@ impl Statuses {
             }
             Role::Ends if is_no() || is_zero() || is_no_date(value) || is_in("na f", value) => None,
             Role::Ends if is_yes() || is_void || value == "x" => Some(Sign::Void),
-            Role::Ends if value.parse::<f64>().is_err() && !dates::meanings(value).is_empty() => {
+            Role::Ends
+                if value.replace(',', ".").parse::<f64>().is_err() && !dates::meanings(value).is_empty() =>
+            {
                 Some(Sign::Void)
             }
             Role::Ends => {
@@ -202,8 +213,9 @@ impl Statuses {
             Role::Keeps => (is_no() || is_void || value == "f").then_some(Sign::Void),
             Role::Paid => (is_no() && !is_zero()).then_some(Sign::Doubtful),
             Role::Money => (Written::new(value)?.is_negative && !is_zero()).then_some(Sign::Doubtful),
+            Role::Remark if says(REMARKED_END) && !says(NEGATION) => Some(Sign::Doubtful),
             // That is a category of tickets too.
-            Role::Other => (is_void && word != "disabled").then_some(Sign::Doubtful),
+            Role::Remark | Role::Other => (is_void && word != "disabled").then_some(Sign::Doubtful),
         }
     }
 

@@ -186,6 +186,7 @@ export const imports: typeof en = {
     'unknown-status': status => `Sind Zeilen mit dem Status „${status}“ gültig?`,
     'unknown-expiry': value => `„${value}“ ist kein Ablaufdatum. Sind solche Karten gültig?`,
     'expired-cards': () => 'Abgelaufene Karten aus einem früheren Import gelten hier noch. Sollen sie verfallen?',
+    'ended-cards': () => 'Ein anderer Import hat Karten dieser Datei entwertet. Ist diese Datei die neuere?',
     'void-tickets': () =>
       'Laut Datei stornierte Tickets aus einem früheren Import gelten hier noch. Sollen sie storniert werden?',
     'listed-twice': barcode => `Das Ticket ${barcode} ist als gültig und als storniert aufgeführt. Ist es gültig?`,
@@ -218,6 +219,8 @@ export const imports: typeof en = {
     void: () => 'Nein',
     cancel: () => 'Ja',
     'stay-valid': () => 'Nein, sie bleiben gültig',
+    refill: () => 'Ja, sie gelten wieder',
+    'stay-ended': () => 'Nein, sie bleiben ungültig',
     'used-up': () => 'Nein, es ist nichts übrig',
     'of-booking': () => 'Für die ganze Buchung: Jede Zeile ist ein Ticket',
     'of-row': () => 'Für jede Zeile',

@@ -27,7 +27,7 @@ pub const FIELDS: &[Field] = &[
         .suspect(&[
             "balance", "remain", "left", "outstanding", "available", "current", "unused", "unspent", "credit", "rest",
             "offen", "guthaben", "saldo", "aktuell", "verbleib",
-        ], has_numbers)
+        ], has_amounts)
         .decisive()
         .required(),
     Field::amount("used", &["used_amount", "amount_used", "spent", "verbraucht"])
@@ -47,7 +47,7 @@ pub const FIELDS: &[Field] = &[
             "expires_on", "expiration", "expire_date", "exp_date", "expired_at", "expired_on", "valid_to", "valid_thru",
             "valid_through", "valid_till", "use_by", "verfallsdatum",
         ])
-        .suspect(&["expir", "exp", "until", "end", "ends", "validity", "bis", "ablauf", "verfall"], has_past_day),
+        .suspect(&["expir", "exp", "until", "thru", "end", "ends", "validity", "bis", "ablauf", "verfall"], has_past_day),
     status::FIELD,
 ];
 
@@ -83,8 +83,11 @@ pub const LAYOUTS: &[Layout] = &[
     },
 ];
 
-fn has_numbers(values: &[&str]) -> bool {
-    values.iter().any(|value| value.contains(|c: char| c.is_ascii_digit()))
+fn has_amounts(values: &[&str]) -> bool {
+    values.iter().any(|value| {
+        value.contains(char::is_numeric)
+            && value.replace("euro", "").matches(char::is_alphabetic).count() <= 3
+    })
 }
 
 fn has_past_day(values: &[&str]) -> bool {

@@ -2,7 +2,7 @@
 
 use common::Problem;
 use domain::imports::CardImport;
-use tables::{Change, Outcome, RowReport};
+use tables::{Change, Outcome, Question, Report, RowReport};
 
 use super::read::Card;
 use super::tell;
@@ -58,4 +58,17 @@ pub(super) async fn end(
         imported::block(app, id, caller).await?;
     }
     Ok(false)
+}
+
+/// A file with a balance for a card that an import has ended is probably the older one.
+pub(super) fn require_refill(result: &RowReport, report: &mut Report) -> Result<(), LeftOut> {
+    let text = "Another import has ended cards that have a balance in this file. Is this file the newer one?";
+    let question =
+        Question::new("ended-cards", "all", result.line, result.title.clone().unwrap_or_default(), text)
+            .choice("refill", "yes, they pay again")
+            .choice("stay-ended", "no, they stay ended");
+    match report.ask(question)?.as_str() {
+        "refill" => Ok(()),
+        _ => Err(LeftOut::skipped("not-valid", "another import has ended it")),
+    }
 }

@@ -34,6 +34,12 @@ pub(super) async fn import(app: &App, import: &mut Import, rows: &[Row]) -> Resu
     for (card, compared) in cards.iter().zip(compared) {
         let is_wanted = if card.is_void {
             ending::end(app, import, card, compared, &mut results[card.at]).await?
+        } else if compared == Some(CardImport::Corrects { was: 0 })
+            && card.listed.balance > 0
+            && let Err(left_out) = ending::require_refill(&results[card.at], &mut import.report)
+        {
+            left_out.mark(&mut results[card.at]);
+            false
         } else {
             tell(&mut results[card.at], &card.listed, compared, currency);
             matches!(compared, Some(CardImport::New | CardImport::Corrects { .. }))
@@ -110,11 +116,6 @@ fn tell(result: &mut RowReport, card: &ListedCard, compared: Option<CardImport>,
         Some(CardImport::Same) => return result.outcome = Outcome::Unchanged,
         Some(CardImport::Corrects { was }) => {
             result.outcome = Outcome::Updated;
-            if was == 0 && card.balance > 0 {
-                result
-                    .warnings
-                    .push("an earlier import ended this card; check that this file is the newer one".into());
-            }
             return result.changes.push(if was == card.balance {
                 Change { field: "pin".into(), from: None, to: None }
             } else {

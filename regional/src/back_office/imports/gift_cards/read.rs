@@ -50,8 +50,10 @@ pub fn all(
     let pin_digits = usual_digits(&pins.collect::<Vec<_>>());
     let tier = rows.first().and_then(|row| row.tier("balance"));
     let has_used_amounts = rows.iter().any(|row| matches!(row.amount("used", currency), Ok(Some(_))));
+    let has_first_values =
+        report.columns.iter().any(|column| column.field.is_none() && tables::is_first_value(&column.name));
     let statuses = match tier {
-        _ if has_used_amounts || tier == Some(Tier::Specific) => {
+        _ if has_used_amounts || has_first_values || tier == Some(Tier::Specific) => {
             Statuses::of(rows, &Vocabulary { flags: "", ..WORDS }, report)
         }
         Some(Tier::Vague) => Statuses::of(rows, &WORDS, report),
@@ -239,10 +241,10 @@ fn is_number(text: &str) -> bool {
 }
 
 fn is_other_currency(stated: &str, currency: Currency) -> bool {
-    match stated {
-        "€" => currency.as_str() != "EUR",
-        "£" => currency.as_str() != "GBP",
-        "$" => ["EUR", "GBP", "CHF", "JPY"].contains(&currency.as_str()),
+    match stated.to_lowercase().trim_end_matches('s').rsplit(' ').next().unwrap_or_default() {
+        "€" | "euro" => currency.as_str() != "EUR",
+        "£" | "sterling" => currency.as_str() != "GBP",
+        "$" | "us$" | "dollar" => ["EUR", "GBP", "CHF", "JPY"].contains(&currency.as_str()),
         _ => {
             stated.len() == 3
                 && stated.bytes().all(|b| b.is_ascii_alphabetic())

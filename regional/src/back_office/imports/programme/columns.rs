@@ -46,7 +46,7 @@ pub const FIELDS: &[Field] = &[
         "is_private", "privat", "private_hire", "private_event", "private_screening", "geschlossene_vorstellung",
         "public", "is_public", "offentlich",
     ])
-    .suspect(&["privat", "hire", "rental"], visibility::has_yes_and_no),
+    .suspect(&["privat", "hire", "rental", "membersonly", "notes", "comment", "remark"], visibility::may_be_private),
     Field::text("sales_via", &[]),
     Field::date("end_date", &["last_day", "last_date", "date_to", "to_date", "run_end", "enddatum", "letzter_spieltag"])
         .or_vaguely(&["until", "to", "through", "bis"])

@@ -19,7 +19,8 @@ const PUBLIC: &str = "public offentlich published visible sichtbar listed open e
 /// Statuses of shows that take place, although perhaps not in public.
 const STATUSES: Vocabulary = Vocabulary {
     valid: "private privat privatehire unlisted draft entwurf planned tentative provisional unpublished notpublished \
-        unveroffentlicht hidden closed soldout ausverkauft available selling live veroffentlicht",
+        unveroffentlicht hidden closed soldout ausverkauft available selling live veroffentlicht fewleft \
+        sellingfast regular premiere preview",
     void: "postponed verschoben entfallt falltaus",
     flags: "",
 };
@@ -31,6 +32,10 @@ pub fn restricts(value: &str) -> bool {
 
 pub fn has_yes_and_no(values: &[&str]) -> bool {
     ["yes y true 1 ja", "no n false 0 nein"].iter().all(|list| values.iter().any(|value| is_in(list, value)))
+}
+
+pub fn may_be_private(values: &[&str]) -> bool {
+    has_yes_and_no(values) || values.iter().any(|value| value.starts_with("privat"))
 }
 
 fn named(value: &str) -> Option<Visibility> {

@@ -42,6 +42,15 @@ async fn each_sample_gives_its_cards_the_right_balances() {
         let again = house.import("gift-cards", &file).await;
         assert_eq!((&again["created"], &again["updated"]), (&json!(0), &json!(0)), "{name}");
     }
+    for (answers, expected, left) in [
+        ("", "open-question", 0),
+        ("?answers=ended-cards:stay-ended", "not-valid", 0),
+        ("?answers=ended-cards:refill", "updated", 2000),
+    ] {
+        let report = house.import(&format!("gift-cards{answers}"), &sample("cards-twice-1-early.csv")).await;
+        assert_eq!(outcomes(&report), [expected; 2]);
+        assert_eq!(balance(&house, "TWICE-6JD2-P8WK").await, left);
+    }
     for (name, columns) in
         [("cards-square-minor-units.json", "balance,,code"), ("cards-redeemed-yes-no.csv", "code,balance")]
     {
@@ -56,6 +65,12 @@ async fn each_sample_gives_its_cards_the_right_balances() {
         ("Card,Amount,Date\nK1,25,2020-01-01\nK1,25,2020-02-01", "repeated-code repeated-code"),
         ("Code,Balance,Amount redeemed,Last used\nK1,5,20,2020-01-01", "created"),
         ("Code,Balance,Redeemed on\nK1,5,2020-01-01", "open-question"),
+        ("Code,Initial value,Balance,Redeemed on\nK1,50,5,2020-01-01", "created"),
+        ("Code,Value,Opening balance,Credit card\nK1,12,50,Visa 4242", "created"),
+        ("Code,Card number,Balance\nKQ7-22A-PL1,1,5", "created"),
+        ("Card number,Barcode,Balance\n6001 2233,60012233,5", "created"),
+        ("Code,Balance,Currency\nK1,5,US Dollar\nK2,5,Euro", "other-currency created"),
+        ("Code,Balance,Good thru\nK1,5,01/24", "open-question"),
         ("gan,state,balance_money.amount\n77,PENDING,0", "no-balance"),
     ] {
         assert_eq!(

@@ -37,7 +37,7 @@ pub(super) fn last_sunday(month: i8) -> Date {
 
 /// A file of `samples/`, whose dates in the future stay there.
 fn sample(name: &str) -> String {
-    let path = format!("{}/src/imports/samples/{name}", env!("CARGO_MANIFEST_DIR"));
+    let path = format!("{}/src/back_office/imports/samples/{name}", env!("CARGO_MANIFEST_DIR"));
     let year = last_sunday(1).year();
     let file = std::fs::read_to_string(path).unwrap().replace("2027-06", &format!("{year}-06"));
     [("31.12.30", 30), ("31.12.29", 29), ("12/2032", 32)].iter().fold(file, |file, (date, own)| {

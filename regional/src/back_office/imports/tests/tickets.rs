@@ -107,8 +107,13 @@ async fn whole_exports_are_read_as_they_are() {
     let path = format!("tickets?answers=which-show:{}", planned["rows"][1]["id"].as_str().unwrap());
     assert_eq!(order(&house, &house.import(&path, pretix).await, 0).await["contact_name"], "Cy Example");
 
-    let phrase = format!("barcode,start,Seats\nP,{free},2 adults");
-    assert_eq!(outcomes(&house.import("tickets", &phrase).await), ["bad-number"]);
+    for seats in ["2 adults", "about 4", "NaN", "four", "x4", "2+1", "2.5", "?"] {
+        let file = format!("barcode,start,Seats\nP,{free},{seats}\nQ,{free},Stalls\nR,{free},Box 1");
+        let report = house.import("tickets?dry_run=true", &file).await;
+        assert_eq!(outcomes(&report), ["bad-number", "created", "created"], "{seats}");
+    }
+    let seated = format!("barcode,start,seat,Party size\nS,{numbered},A1,2");
+    assert_eq!(outcomes(&house.import("tickets", &seated).await), ["created"]);
     for (file, answer, tickets) in [
         (
             format!("barcode,start,order,Number of tickets\nA,{free},7,2\nB,{free},7,2"),

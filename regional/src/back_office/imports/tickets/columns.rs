@@ -28,12 +28,14 @@ pub const FIELDS: &[Field] = &[
         .or(&[
             "ticket_quantity", "ticket_qty", "ticket_count", "number_of_tickets", "no_of_tickets", "num_tickets",
             "number_of_seats", "no_of_seats", "seat_count", "anzahl_tickets", "anzahl_karten", "ticketanzahl",
+            "count",
         ])
         .suspect(&[
             "quantity", "qty", "tickets", "seats", "places", "admissions", "admits", "persons", "people", "guests",
             "visitors", "attendees", "adults", "pax", "party", "groupsize", "headcount", "units", "anzahl", "anz",
-            "personen", "besucher", "karten", "platze", "stuck", "stk",
+            "personen", "besucher", "karten", "platze", "stuck", "stk", "pers", "children", "kinder", "erwachsene",
         ], are_counts)
+        .implied_by("seat")
         .decisive()
         .verbatim(),
     Field::text("category", &["ticket_type", "price_type", "kategorie", "ticketart", "tarif"]).or_vaguely(&["type"]),

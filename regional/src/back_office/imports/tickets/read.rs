@@ -127,6 +127,9 @@ impl<'a> Reader<'a> {
         if seats[0].is_none() && self.is_quantity_of_booking(row, seats.len(), report)? {
             seats.truncate(1);
         }
+        if seats == [None] && !row.column_name("quantity").is_empty() && cell(row, "quantity").is_empty() {
+            result.warnings.push("the quantity is missing, so it counts as one ticket".into());
+        }
         let title = show.view["title"].as_str().unwrap_or_default();
         if !cell(row, FILM.name).is_empty() && !is_named(show, row) {
             result.warnings.push(format!("the film of this show is {}", quoted(title)));

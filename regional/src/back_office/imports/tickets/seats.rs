@@ -6,11 +6,15 @@ use tables::{Row, Tier};
 use super::MAX_TICKETS;
 use crate::back_office::imports::cells::cell;
 use crate::back_office::imports::status::LeftOut;
+use crate::back_office::imports::words::has_any;
 
 const ROW_WORDS: [&str; 2] = ["row", "reihe"];
 const SEAT_WORDS: [&str; 7] = ["seat", "seats", "platz", "platze", "sitz", "sitze", "sitzplatz"];
 /// In the name of a column that may have a number of seats instead of their names.
 const PLURALS: [&str; 3] = ["seats", "platze", "sitze"];
+/// In such a column, these stand for a number, or make one uncertain.
+const VAGUE_COUNTS: &str = "nan inf unknown tba tbc tbd unbekannt about approx around ca circa etwa max min several some many \
+    few group pair couple two three four five six seven eight nine ten zwei drei vier funf sechs sieben acht neun zehn";
 
 /// The row's own number of tickets; negative for a refund.
 fn counted_seats(row: &Row) -> Option<i64> {
@@ -31,13 +35,16 @@ pub fn of(row: &Row, is_free_seating: bool) -> Result<Vec<Option<String>>, LeftO
     // Beside a seat, `Number of tickets` is often that of the whole order.
     let is_of_order = !seats.is_empty() && row.tier("quantity") == Some(Tier::General);
     let quantity = if is_of_order { None } else { row.integer("quantity")?.or(counted) };
-    let is_phrase = |seat: &String| seat.starts_with(|c: char| c.is_ascii_digit()) && seat.contains(' ');
-    if is_free_seating
-        && quantity.is_none()
-        && row.column_has("seat", &PLURALS)
-        && seats.iter().any(is_phrase)
-    {
-        return Err(LeftOut::refused("bad-number", "write the number of seats without other words"));
+    let is_unclear = || {
+        has_any(row.text("seat"), VAGUE_COUNTS)
+            || row.text("seat") == "?"
+            || !seats.iter().all(|seat| is_name(seat))
+    };
+    if is_free_seating && quantity.is_none() && row.column_has("seat", &PLURALS) && is_unclear() {
+        return Err(LeftOut::refused(
+            "bad-number",
+            "write the number of seats in digits, without other words",
+        ));
     }
     let count =
         quantity.map_or(seats.len().max(1), |quantity| usize::try_from(quantity.unsigned_abs()).unwrap_or(0));
@@ -52,6 +59,12 @@ pub fn of(row: &Row, is_free_seating: bool) -> Result<Vec<Option<String>>, LeftO
             format!("the quantity is {count}, but the row names {named} seats"),
         )),
     }
+}
+
+/// `E2`, `5-7` and `Box 1`, but not `x4`, `2+1` or `2 adults`.
+fn is_name(seat: &str) -> bool {
+    let rest = if seat.starts_with('x') { seat } else { seat.trim_start_matches(char::is_alphabetic) };
+    rest.trim_start().chars().all(|c| c.is_ascii_digit() || c == '-')
 }
 
 /// `E12` as `E` and 12.
