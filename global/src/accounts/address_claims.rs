@@ -58,6 +58,12 @@ pub async fn yields_to_reset(db: &impl GenericClient, user: &User) -> Result<boo
     Ok(resists_reset(user) && claim_of(db, user).await?.is_some())
 }
 
+/// Whether an account has the address, and would yield it.
+pub async fn is_only_claimed(db: &impl GenericClient, address: &str) -> Result<bool> {
+    let Some(account) = store::find_by_login(db, address).await? else { return Ok(false) };
+    Ok(claim_of(db, &account.user).await?.is_some())
+}
+
 /// Frees an address that the caller has proved, if an account only claims it.
 pub async fn release(tx: &Transaction<'_>, client: &Client, address: &str) -> Result<()> {
     let Some(found) = store::find_by_login(tx, address).await? else { return Ok(()) };

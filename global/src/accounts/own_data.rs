@@ -57,7 +57,7 @@ pub async fn download(State(app): State<App>, authorized: Authorized) -> Result<
     let (mut accounts, mut invitations, mut grants) = (vec![account.id], Vec::new(), None);
     if let Some(address) = proof::proven_address(&db, &account, claims.sid).await? {
         invitations = export::invitations(&db, &address).await?;
-        let guests = Person::find(&app, &db, address).await?.uncorrected_guests();
+        let guests = Person::find(&app, &db, address).await?.readable_by(&account);
         accounts.extend(guests.into_iter().filter(|guest| *guest != account.id));
         if platform_version::is_reached(&db, export::GRANTS_SINCE_VERSION).await? {
             grants = Some(export::grants(&app, claims, &accounts)?);

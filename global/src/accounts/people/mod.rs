@@ -9,11 +9,15 @@ pub mod http;
 
 use common::UserId;
 use deadpool_postgres::GenericClient;
+use jiff::{SignedDuration, Timestamp};
 
 use super::{User, guests, login_keys, store};
 use crate::app::App;
 use crate::db;
 use crate::fault::Result;
+
+/// People forward their tickets, and a link lasts over a year. So it reveals no checkout that is much later than its own.
+const LINK_READS_AHEAD: SignedDuration = SignedDuration::from_hours(24);
 
 pub struct Person {
     pub address: String,
@@ -32,6 +36,7 @@ struct Guest {
     /// The keys of the addresses to which staff have redirected orders.
     corrections: Vec<String>,
     has_uncorrected_order: bool,
+    created_at: Timestamp,
 }
 
 impl Guest {
@@ -51,7 +56,7 @@ impl Guest {
 const GUESTS: &str = "
 SELECT u.id, u.email, ARRAY(SELECT address_key FROM corrected_orders WHERE user_id = u.id),
        EXISTS (SELECT FROM mail_tokens t WHERE t.user_id = u.id AND t.reservation_id IS NOT NULL
-                  AND NOT EXISTS (SELECT FROM corrected_orders c WHERE c.reservation_id = t.reservation_id))
+                  AND NOT EXISTS (SELECT FROM corrected_orders c WHERE c.reservation_id = t.reservation_id)), u.created_at
   FROM users u
  WHERE u.id = ANY (ARRAY(SELECT id FROM users WHERE guest AND lower(email) = lower($1)
                          UNION SELECT user_id FROM guests WHERE contact = $2
@@ -69,6 +74,7 @@ impl Person {
             typed: login_keys::key(row.get(1)),
             corrections: row.get(2),
             has_uncorrected_order: row.get(3),
+            created_at: row.get(4),
         });
         let (guests, others): (Vec<_>, Vec<_>) = candidates.partition(|guest| guest.belongs_to(&key));
         let mistaken = others.iter().filter(|guest| guest.typed == key).map(|guest| guest.id).collect();
@@ -79,9 +85,14 @@ impl Person {
         self.guests.iter().map(|guest| guest.id).collect()
     }
 
-    /// Those that a link opens as a whole. Otherwise staff could redirect one order, and read the others.
-    pub fn uncorrected_guests(&self) -> Vec<UserId> {
-        self.guests.iter().filter(|guest| guest.corrections.is_empty()).map(|guest| guest.id).collect()
+    /// The guests whose data a reader with a proven address gets. None has a corrected order, or staff could redirect one
+    /// order, and read the others.
+    pub fn readable_by(&self, reader: &User) -> Vec<UserId> {
+        let has_only_link = reader.guest || !reader.email_verified;
+        let until = if has_only_link { reader.created_at + LINK_READS_AHEAD } else { Timestamp::MAX };
+        let readable =
+            self.guests.iter().filter(|guest| guest.corrections.is_empty() && guest.created_at <= until);
+        readable.map(|guest| guest.id).collect()
     }
 
     /// All accounts whose consent can bring news to the person.

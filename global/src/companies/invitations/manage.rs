@@ -15,7 +15,7 @@ use serde_json::json;
 
 use super::store::{self, Sending};
 use super::{Invitation, mail, roles_of};
-use crate::accounts::{self, grants};
+use crate::accounts::{self, address_claims, grants};
 use crate::app::App;
 use crate::audit::{self, parse_cursor};
 use crate::client::Client;
@@ -106,7 +106,7 @@ pub async fn create(
     let mut db = app.db().await?;
     let tx = db.transaction().await?;
     let found = store::obstacles(&tx, company, &email).await?.ok_or_else(|| Problem::not_found("company"))?;
-    if found.is_member {
+    if found.is_member && !address_claims::is_only_claimed(&tx, &email).await? {
         let problem = Problem::conflict("already-in-team", "a member of the team has this address");
         return Err(problem.field("email", "belongs to a member of the team").into());
     }

@@ -157,3 +157,23 @@ async fn a_guest_belongs_to_the_address_that_gets_its_orders() {
     s.get("/v1/me", &session).await.expect(401);
     stage.open_link(&own_link).await.expect(200);
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_forwarded_link_reveals_no_later_checkouts() {
+    let stage = stage().await;
+    let s = &stage.service;
+    stage.invite(EMAIL).await;
+    let forwarded = stage.proven_guest(EMAIL).await;
+    stage.guest(EMAIL).await;
+    stage.sql("UPDATE users SET created_at = created_at - interval '25 hours'").await;
+    let newest = stage.proven_guest(EMAIL).await;
+    let accounts_read_by = async |token: &str| {
+        let data = s.get("/v1/me/data", token).await.expect(200).body;
+        stage.granted(&data, token).await.as_array().unwrap().len()
+    };
+    assert_eq!([accounts_read_by(&forwarded).await, accounts_read_by(&newest).await], [2, 3]);
+    s.post("/v1/auth/guest/password", &forwarded, json!({ "password": PASSWORD })).await.expect(200);
+    assert_eq!(accounts_read_by(&forwarded).await, 2);
+    stage.verify(EMAIL).await;
+    assert_eq!(accounts_read_by(&forwarded).await, 3);
+}

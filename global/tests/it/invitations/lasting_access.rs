@@ -243,3 +243,15 @@ async fn new_grants_and_endpoints_need_a_cinema_that_exists() {
         assert_eq!(answers.map(|answer| answer.status.as_u16()), [200, 200, 201, 201, 201]);
     }
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_member_who_claims_an_address_does_not_keep_its_holder_out_of_the_team() {
+    let stage = Stage::start().await;
+    let Stage { s, owner, .. } = &stage;
+    stage.member("ann", "employee").await;
+    stage.invite(owner, "ann", "manager").await.problem(409, "already-in-team");
+    s.patch("/v1/me", &s.token("ann").await, json!({"email": "kim@marquee.example"})).await.expect(200);
+    stage.invite(owner, "kim", "manager").await.expect(201);
+    stage.sign_up(&stage.token("kim", 1).await, "kim", PASSWORD).await.expect(201);
+    stage.invite(owner, "kim", "manager").await.problem(409, "already-in-team");
+}
