@@ -4,6 +4,7 @@
 use std::fmt::Write;
 use std::sync::{LazyLock, OnceLock};
 
+use askama::Template;
 use axum::extract::State;
 use axum::response::{Html, IntoResponse, Response};
 use common::http::Path;
@@ -14,7 +15,14 @@ use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 use crate::app::App;
 
 const GUIDE: &str = include_str!("../../docs/integrating/api.md");
-const TEMPLATE: &str = include_str!("../web/developer.html");
+
+#[derive(Template)]
+#[template(path = "developer.html")]
+struct Page<'a> {
+    title: &'a str,
+    /// HTML.
+    body: String,
+}
 
 /// `/docs/api`: the conventions that all calls share.
 pub async fn guide() -> Response {
@@ -60,7 +68,7 @@ fn respond(page: String) -> Response {
 fn page(title: &str, markdown: &str) -> String {
     let mut body = String::new();
     pulldown_cmark::html::push_html(&mut body, with_anchors(without_repository_links(markdown)));
-    TEMPLATE.replace("{title}", title).replace("{body}", &body)
+    Page { title, body }.to_string()
 }
 
 /// Gives each heading the id by which the manual links to it, such as `live-seat-maps`.

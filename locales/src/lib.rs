@@ -9,9 +9,9 @@ use std::sync::OnceLock;
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource};
 
-macro_rules! catalogues {
-    ($($tag:literal),*) => {
-        [$(Catalogue {
+macro_rules! catalogue {
+    ($tag:literal $(, $extra:literal)?) => {
+        Catalogue {
             tag: $tag,
             source: concat!(
                 include_str!(concat!("../", $tag, "/checkout.ftl")),
@@ -19,14 +19,22 @@ macro_rules! catalogues {
                 include_str!(concat!("../", $tag, "/mails.ftl")),
                 include_str!(concat!("../", $tag, "/notices.ftl")),
                 include_str!(concat!("../", $tag, "/papers.ftl")),
+                $(include_str!($extra),)?
             ),
             bundle: OnceLock::new(),
-        }),*]
+        }
     };
 }
 
 /// The first is the default.
-static CATALOGUES: [Catalogue; 6] = catalogues!["en", "de", "fr", "ja", "pl", "zh"];
+static CATALOGUES: [Catalogue; 6] = [
+    catalogue!("en", "../en/pages.ftl"),
+    catalogue!("de"),
+    catalogue!("fr"),
+    catalogue!("ja"),
+    catalogue!("pl"),
+    catalogue!("zh"),
+];
 
 struct Catalogue {
     tag: &'static str,

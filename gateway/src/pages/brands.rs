@@ -93,12 +93,9 @@ impl Brands {
 
     /// The cinema that an id names by itself. That of a show does not.
     pub fn cinema_in(&self, id: &str) -> Option<CinemaId> {
-        let Some(journal) = common::show_in(id) else { return id.parse().ok() };
-        let JournalKind::Day(date) = journal.kind() else { return None };
-        self.all
-            .iter()
-            .flat_map(|listed| &listed.cinema_ids)
-            .copied()
-            .find(|cinema| cinema.day(date) == journal)
+        let Some(journal) = common::journal_in(id) else { return id.parse().ok() };
+        let JournalKind::Day(day) = journal.kind() else { return None };
+        let date = day.date()?;
+        self.all.iter().flat_map(|listed| &listed.cinema_ids).copied().find(|cinema| cinema.day(date) == day)
     }
 }

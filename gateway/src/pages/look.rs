@@ -2,18 +2,19 @@
 //!
 //! Invariant: texts are escaped, and the style has only colours that were parsed and written anew.
 
+use askama::Template;
 use common::brand::{Brand, Scheme};
 use data_encoding::BASE64;
 use serde_json::{Value, json};
 
-use super::template::{escape, script_json};
+use super::template::script_json;
 
 const PLATFORM_NAME: &str = "Marquee";
 
 /// The default keeps the look of the HTML file.
 #[derive(Default)]
 pub struct Look {
-    /// For the title; escaped.
+    /// For the title; plain text.
     pub name: Option<String>,
     pub header: Option<String>,
     /// The links to the icon and the manifest.
@@ -37,31 +38,28 @@ impl Look {
         if is_own_host {
             data["only"] = json!(company);
         }
-        let name = brand.name.as_deref().map(escape);
-        let icon = name.is_some().then(|| {
-            format!(
-                "<link rel=\"icon\" href=\"{}\"><link rel=\"manifest\" href=\"/shop.webmanifest?company={company}\">",
-                escape(&symbol(brand).map_or_else(|| initial(brand), |logo| logo.url.clone()))
-            )
-        });
         Self {
-            header: name.as_ref().map(|name| header(brand, name, home)),
-            name,
-            icon,
+            name: brand.name.clone(),
+            header: brand.name.as_deref().map(|name| Header { brand, name, home }.to_string()),
+            icon: brand.name.is_some().then(|| Icon { brand }.to_string()),
             style: style(brand),
             data: format!("<script type=\"application/json\" id=\"shop\">{}</script>", script_json(&data)),
         }
     }
 }
 
-fn header(brand: &Brand, name: &str, home: &str) -> String {
-    let is_wide = brand.logo.as_ref().is_some_and(|logo| logo.is_wide());
-    let (alt, text) = if is_wide { (name, String::new()) } else { ("", format!("<span>{name}</span>")) };
-    let image = brand.logo.as_ref().map(|logo| {
-        let (url, width, height) = (escape(&logo.url), logo.width, logo.height);
-        format!("<img src=\"{url}\" width=\"{width}\" height=\"{height}\" alt=\"{alt}\">")
-    });
-    format!("<a class=\"brand own\" href=\"{home}\">{}{text}</a>", image.unwrap_or_default())
+#[derive(Template)]
+#[template(path = "brand.html")]
+struct Header<'a> {
+    brand: &'a Brand,
+    name: &'a str,
+    home: &'a str,
+}
+
+#[derive(Template)]
+#[template(path = "icon.html")]
+struct Icon<'a> {
+    brand: &'a Brand,
 }
 
 /// `html:root` wins over the `:root` of the style sheets, wherever they stand.

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use common::{CinemaId, RegionName, ShowId};
+use common::{CinemaId, JournalId, JournalKind, RegionName};
 use http::{HeaderValue, StatusCode, Uri};
 use serde::Deserialize;
 
@@ -37,8 +37,8 @@ pub fn subject(pattern: &str, address: &Address, uri: &Uri) -> String {
         links::parameter(uri, &["reservation", "cinema", "next"]).unwrap_or_default()
     };
     let id = links::id_in(path.split('?').next().unwrap_or_default());
-    match common::show_in(id) {
-        Some(show) if !address.calls_api() => show.to_string(),
+    match common::journal_in(id) {
+        Some(journal) if !address.calls_api() => journal.to_string(),
         _ if id.is_empty() || id.len() > MAX_ID_BYTES => "none".to_owned(),
         _ => id.to_owned(),
     }
@@ -61,9 +61,10 @@ pub async fn page(
     let (brands, host) = (&visit.brands, visit.host().map(|listed| &listed.brand));
     let mut answers = visit.api.answers(address, id, host.map(|brand| brand.company_id)).await;
     let general = host.or_else(|| brands.single());
+    let is_show = |journal: JournalId| matches!(journal.kind(), JournalKind::Show(_));
     let cinema = if pattern == "/shows/{id}" {
         add_details(&visit.api, &mut answers).await
-    } else if general.is_none() && !brands.all.is_empty() && id.parse().is_ok_and(ShowId::is_show) {
+    } else if general.is_none() && !brands.all.is_empty() && id.parse().is_ok_and(is_show) {
         visit.api.get::<ShowPlace>(&format!("/v1/shows/{id}")).await.map(|show| show.cinema_id)
     } else {
         came_from.or_else(|| brands.cinema_in(id))
@@ -99,5 +100,5 @@ pub fn filled(
     look: &Look,
 ) -> Page {
     let policy = policy::with_style(policy, look.style.as_deref());
-    Page { status, policy, content: Content::html(template.fill(insertions, look)) }
+    Page { status, policy, content: Content::html(template.render(insertions, look)) }
 }

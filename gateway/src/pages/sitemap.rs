@@ -4,6 +4,7 @@
 
 use std::time::Duration;
 
+use askama::Template;
 use axum::response::{IntoResponse, Response};
 use common::{CinemaId, Problem};
 use http::{HeaderMap, StatusCode, Uri, header};
@@ -12,7 +13,6 @@ use serde::de::DeserializeOwned;
 use super::content::Content;
 use super::facts::model::{Cinema, Film, List, Show};
 use super::preload::Api;
-use super::template::escape;
 use super::visit::Visit;
 use super::{Key, Page, links, policy};
 
@@ -84,16 +84,17 @@ async fn paths_in<T: DeserializeOwned>(api: &Api, list: &str, path: fn(&T) -> St
     Some(paths)
 }
 
+#[derive(Template)]
+#[template(path = "sitemap.xml")]
+struct Sitemap<'a> {
+    root: &'a str,
+    entry: &'a str,
+    origin: &'a str,
+    paths: Vec<String>,
+}
+
 fn xml([root, entry]: [&str; 2], origin: &str, paths: impl IntoIterator<Item = String>) -> Page {
-    let origin = escape(origin);
-    let lines = Vec::from_iter(
-        paths.into_iter().map(|path| format!("<{entry}><loc>{origin}{path}</loc></{entry}>\n")),
-    );
-    let text = format!(
-        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
-         <{root} xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n{}</{root}>\n",
-        lines.concat()
-    );
+    let text = Sitemap { root, entry, origin, paths: Vec::from_iter(paths) }.to_string();
     Page { status: StatusCode::OK, policy: policy::STRICT, content: Content::new("application/xml", &text) }
 }
 

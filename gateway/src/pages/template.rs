@@ -1,8 +1,10 @@
-//! An HTML file with the places at which the gateway inserts text.
+//! An HTML file of the pages' build, with the places at which the gateway inserts the fragments of `gateway/templates/`.
+
+use askama::filters::{Html, escape};
 
 use super::look::Look;
 
-/// What a page says about its subject. All texts are HTML.
+/// What a page says about its subject. All but the title is HTML.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Insertions {
     /// `None`: the shop's name, or else the title of the file.
@@ -27,10 +29,11 @@ impl Template {
     }
 
     /// Insertions contain no markers: text from the API is escaped.
-    pub fn fill(&self, insertions: &Insertions, look: &Look) -> String {
+    pub fn render(&self, insertions: &Insertions, look: &Look) -> String {
         let Insertions { title, head, content, data } = insertions;
         let mut html = self.0.clone();
-        replace_between(&mut html, "<title>", "</title>", title.as_ref().or(look.name.as_ref()));
+        let Ok(title) = title.as_ref().or(look.name.as_ref()).map(|text| escape(text, Html)).transpose();
+        replace_between(&mut html, "<title>", "</title>", title.map(|title| title.to_string()).as_ref());
         for (name, part) in [("brand", &look.header), ("icon", &look.icon)] {
             let (start, end) = (format!("<!--gateway:{name}-->"), format!("<!--/gateway:{name}-->"));
             replace_between(&mut html, &start, &end, part.as_ref());
@@ -56,22 +59,6 @@ pub fn script_json(json: &impl ToString) -> String {
     json.to_string().replace('<', "\\u003c")
 }
 
-/// Escapes text for elements and quoted attributes.
-pub fn escape(text: &str) -> String {
-    let mut escaped = String::with_capacity(text.len());
-    for character in text.chars() {
-        match character {
-            '&' => escaped.push_str("&amp;"),
-            '<' => escaped.push_str("&lt;"),
-            '>' => escaped.push_str("&gt;"),
-            '"' => escaped.push_str("&quot;"),
-            '\'' => escaped.push_str("&#39;"),
-            character => escaped.push(character),
-        }
-    }
-    escaped
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -82,12 +69,19 @@ mod tests {
                     <main><!--gateway:content--></main><!--gateway:data-->";
         let template = Template::new(html.into());
         let text = |text: &str| text.to_owned();
-        let insertions =
-            Insertions { title: Some(text("Oz")), head: text("H"), content: text("C"), data: text("D") };
+        let insertions = Insertions {
+            title: Some(text("Oz & <Co>")),
+            head: text("H"),
+            content: text("C"),
+            data: text("D"),
+        };
         let look = Look { header: Some(text("L")), ..Look::default() };
-        assert_eq!(template.fill(&insertions, &look), "<title>Oz</title>HL<main>C</main>D");
         assert_eq!(
-            template.fill(&Insertions::default(), &Look::default()),
+            template.render(&insertions, &look),
+            "<title>Oz &#38; &#60;Co&#62;</title>HL<main>C</main>D"
+        );
+        assert_eq!(
+            template.render(&Insertions::default(), &Look::default()),
             "<title>Marquee</title>M<main></main>"
         );
     }

@@ -68,7 +68,7 @@ async fn a_page_has_the_brand_of_its_host_or_else_of_its_subject() {
         return;
     }
     let (platform, show) = (Platform::of(&TWO).await, ShowId::new(&region("eu")));
-    let order = |journal| ReservationId::new(journal, common::clock::now(), 1);
+    let order = |journal: common::JournalId| ReservationId::new(journal, common::clock::now(), 1);
     let rex = platform.cinemas[1];
     for (host, path, status, name) in [
         ("eu.example", "/".to_owned(), 200, ""),
@@ -81,8 +81,13 @@ async fn a_page_has_the_brand_of_its_host_or_else_of_its_subject() {
         ("eu.example", "/films/mov_1".into(), 200, ""),
         ("eu.example", format!("/shows/{show}"), 200, "Lux"),
         ("eu.example", format!("/sign-in?next=%2Fshows%2F{show}"), 200, "Lux"),
-        ("eu.example", format!("/account/tickets?reservation={}", order(show)), 200, "Lux"),
-        ("eu.example", format!("/receipts/{}", order(rex.day(jiff::civil::date(2026, 11, 21)))), 200, "Rex"),
+        ("eu.example", format!("/account/tickets?reservation={}", order(show.into())), 200, "Lux"),
+        (
+            "eu.example",
+            format!("/receipts/{}", order(rex.day(jiff::civil::date(2026, 11, 21)).into())),
+            200,
+            "Rex",
+        ),
     ] {
         assert_eq!(platform.name(host, &path, status).await, name, "{host}{path}");
     }
@@ -107,7 +112,7 @@ async fn the_brand_of_a_single_company_is_everywhere_and_stays_text() {
     }
     let platform = Platform::of(&[("\"></script><x>", None)]).await;
     for path in ["/", "/account", "/reservations"] {
-        assert_eq!(platform.name("eu.example", path, 200).await, "&quot;&gt;&lt;/script&gt;&lt;x&gt;");
+        assert_eq!(platform.name("eu.example", path, 200).await, "&#34;&#62;&#60;/script&#62;&#60;x&#62;");
         let html = platform.read("eu.example", path, 200).await;
         assert!(!html.contains("<x>") && !html.contains("Marquee"), "{html}");
     }

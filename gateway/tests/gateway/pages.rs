@@ -52,9 +52,9 @@ async fn pages_contain_the_data_from_the_api() {
     assert!(header(&page, "content-security-policy").starts_with("default-src 'none'; script-src 'self';"));
     let etag = header(&page, "etag").to_owned();
     let html = page.text().await.unwrap();
-    assert!(html.contains("<title>Oz &lt;/script&gt; – Marquee</title>"), "{html}");
+    assert!(html.contains("<title>Oz &#60;/script&#62; – Marquee</title>"), "{html}");
     assert!(
-        html.contains("<h1>Oz &lt;/script&gt;</h1>") && html.contains("href=\"/shows/oz-script-shw_1\""),
+        html.contains("<h1>Oz &#60;/script&#62;</h1>") && html.contains("href=\"/shows/oz-script-shw_1\""),
         "{html}"
     );
     let data = html.split("id=\"preloaded\">").nth(1).unwrap().split("</script>").next().unwrap();

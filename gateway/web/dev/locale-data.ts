@@ -1,15 +1,15 @@
 // Writes the formats of countries and the names of languages for mails and PDFs. They come from Node's copy of the Unicode
 // CLDR, so that they match what the pages get from `Intl`. Run it with `node dev/locale-data.ts`.
 
-import { writeFileSync } from 'node:fs';
+import { readdirSync, writeFileSync } from 'node:fs';
 
-const LANGUAGES = ['en', 'de', 'fr', 'ja', 'pl', 'zh'];
+const ROOT = new URL('../../../', import.meta.url);
+const LANGUAGES = readdirSync(new URL('locales', ROOT)).filter(name => !['src', 'Cargo.toml'].includes(name));
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz'.split('');
 const PAIRS = LETTERS.flatMap(first => LETTERS.map(second => first + second));
 
-function write(path: string, keys: string[], value: (key: string) => unknown): void {
-  const lines = keys.map(key => `"${key}": ${JSON.stringify(value(key))}`);
-  writeFileSync(new URL(`../../../common/${path}`, import.meta.url), `{\n${lines.join(',\n')}\n}\n`);
+function write(path: string, text: string): void {
+  writeFileSync(new URL(path, ROOT), text);
 }
 
 function formatsOf(country: string) {
@@ -53,9 +53,12 @@ const names = (language: string, type: 'region' | 'language') =>
 const countries = PAIRS.map(code => code.toUpperCase()).filter(
   code => names('en', 'region').of(code) && new Intl.Locale(`und-${code}`).region === code,
 );
-write('papers/texts/countries.json', countries, formatsOf);
+const formats = countries.map(country => `"${country}": ${JSON.stringify(formatsOf(country))}`);
+write('common/papers/countries.json', `{\n${formats.join(',\n')}\n}\n`);
 
 const tags = [...PAIRS, 'yue', 'fil', 'gsw'].filter(tag => names('en', 'language').of(tag));
-write('texts/languages.json', tags, tag =>
-  Object.fromEntries(LANGUAGES.map(language => [language, names(language, 'language').of(tag)])),
-);
+const NOTE = '### Written by `gateway/web/dev/locale-data.ts` from the Unicode CLDR.';
+for (const language of LANGUAGES) {
+  const lines = tags.map(tag => `language-${tag} = ${names(language, 'language').of(tag) ?? tag}\n`);
+  write(`locales/${language}/languages.ftl`, `${NOTE}\n\n${lines.join('')}`);
+}

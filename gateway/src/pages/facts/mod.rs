@@ -7,14 +7,16 @@ mod schema;
 #[cfg(test)]
 mod tests;
 
+use askama::Template;
 use common::brand::Brand;
 use jiff::Timestamp;
+use locales::Locale;
 use serde_json::Value;
 
 use self::model::{Cinema, Film, List, Show};
 use super::look;
 use super::preload::Answers;
-use super::template::{Insertions, escape, script_json};
+use super::template::{Insertions, script_json};
 
 /// Search engines and link previews show about this much.
 const MAX_DESCRIPTION_CHARS: usize = 200;
@@ -58,6 +60,17 @@ struct Facts {
     content: String,
 }
 
+#[derive(Template)]
+#[template(path = "head.html")]
+struct Head<'a> {
+    name: &'a str,
+    title: &'a str,
+    description: String,
+    url: String,
+    image: String,
+    schema: Option<Value>,
+}
+
 /// The insertions for the page at this address of `routes.json`.
 pub fn insertions(address: &str, answers: &Answers, site: &Site) -> Insertions {
     if answers.is_missing_resource() {
@@ -71,7 +84,7 @@ pub fn insertions(address: &str, answers: &Answers, site: &Site) -> Insertions {
         // A private show gets no link preview, and stays out of search engines that come across its link.
         "/shows/{id}" if answers.get(0).is_none_or(|show: Show| show.is_public()) => show(answers, site),
         "/legal/{id}" => {
-            let content = plain::legal(&answers.get(0).unwrap_or_default());
+            let content = plain::Legal { brand: answers.get(0).unwrap_or_default() }.to_string();
             return Insertions { content, data, ..Insertions::hidden_from_search() };
         }
         _ => return Insertions { data, ..Insertions::hidden_from_search() },
@@ -79,23 +92,9 @@ pub fn insertions(address: &str, answers: &Answers, site: &Site) -> Insertions {
     let Some(Facts { title, description, path, image, schema, content }) = facts else {
         return Insertions { data, ..Insertions::default() };
     };
-    let [name, title, description, url, image] =
-        [site.name(), &title, &shortened(&description), &site.url(&path), &image].map(escape);
-    let schema = schema.map(|thing| script_json(&schema::document(thing)));
-    let head = format!(
-        "<meta name=\"description\" content=\"{description}\">\
-         <link rel=\"canonical\" href=\"{url}\">\
-         <meta property=\"og:type\" content=\"website\">\
-         <meta property=\"og:site_name\" content=\"{name}\">\
-         <meta property=\"og:title\" content=\"{title}\">\
-         <meta property=\"og:description\" content=\"{description}\">\
-         <meta property=\"og:url\" content=\"{url}\">\
-         <meta property=\"og:image\" content=\"{image}\">\
-         <meta name=\"twitter:card\" content=\"summary\">{}",
-        schema
-            .map(|json| format!("<script type=\"application/ld+json\">{json}</script>"))
-            .unwrap_or_default()
-    );
+    let (name, description, url) = (site.name(), shortened(&description), site.url(&path));
+    let schema = schema.map(schema::document);
+    let head = Head { name, title: &title, description, url, image, schema }.to_string();
     Insertions { title: Some(format!("{title} – {name}")), head, content, data }
 }
 
@@ -104,13 +103,10 @@ fn home(answers: &Answers, site: &Site) -> Facts {
     let shows: Option<List<Show>> = answers.get(0);
     let films = shows.as_ref().map(List::first_of_each_film).unwrap_or_default();
     let titles: Vec<&str> = films.iter().take(5).map(|show| show.title.as_str()).collect();
-    let description = match titles.is_empty() {
-        true => "Films now showing, and tickets for them.".to_owned(),
-        false => format!("Tickets for {} and other films now showing.", titles.join(", ")),
-    };
+    let page = if titles.is_empty() { "home_without_films" } else { "home" };
     Facts {
-        title: "Films now showing".into(),
-        description,
+        title: plain::text("home"),
+        description: describe(page, &[("titles", &titles.join(", "))]),
         path: "/".into(),
         image: site.image(None),
         schema: Some(schema::web_site(site)),
@@ -120,7 +116,7 @@ fn home(answers: &Answers, site: &Site) -> Facts {
 
 fn film(answers: &Answers, site: &Site) -> Option<Facts> {
     let film: Film = answers.get(0)?;
-    let general = || format!("Shows and tickets for {}. {}", film.title, film.facts());
+    let general = || describe("film", &[("title", &film.title), ("facts", &film.facts())]);
     Some(Facts {
         description: film.synopsis.clone().unwrap_or_else(general),
         path: film.path(),
@@ -134,7 +130,7 @@ fn film(answers: &Answers, site: &Site) -> Option<Facts> {
 fn cinema(answers: &Answers, site: &Site) -> Option<Facts> {
     let cinema: Cinema = answers.get(0)?;
     Some(Facts {
-        description: format!("Films, times and tickets at {}, {}.", cinema.name, cinema.address),
+        description: describe("cinema", &[("cinema", &cinema.name), ("address", &cinema.address)]),
         path: cinema.path(),
         image: site.image(None),
         schema: Some(schema::theater(&cinema, site)),
@@ -147,9 +143,9 @@ fn show(answers: &Answers, site: &Site) -> Option<Facts> {
     let (show, cinema, film): (Show, Option<Cinema>, Option<Film>) =
         (answers.get(0)?, answers.get(1), answers.get(2));
     let time = show.local_time();
-    let advice =
-        if show.is_canceled() { "this show is canceled" } else { "choose your seats and buy tickets" };
-    let description = format!("{} at {}, {time}: {advice}.", show.title, show.cinema_name);
+    let page = if show.is_canceled() { "canceled_show" } else { "show" };
+    let description =
+        describe(page, &[("title", &show.title), ("cinema", &show.cinema_name), ("time", &time)]);
     Some(Facts {
         title: format!("{}, {time}", show.title),
         path: show.path(),
@@ -159,6 +155,10 @@ fn show(answers: &Answers, site: &Site) -> Option<Facts> {
         content: plain::show(&show),
         description,
     })
+}
+
+fn describe(page: &str, values: &[(&str, &str)]) -> String {
+    Locale::default().format(&format!("page_description.{page}"), values)
 }
 
 fn shortened(text: &str) -> String {

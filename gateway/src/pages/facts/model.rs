@@ -8,6 +8,7 @@ use common::money::Money;
 use common::proto::notices::ShowFacts;
 use jiff::civil::DateTime;
 use jiff::{SignedDuration, Timestamp};
+use locales::Locale;
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -119,7 +120,7 @@ impl Show {
     }
 
     /// Age rating, attributes and languages. Empty if it has none.
-    pub fn version_in(&self, language: &str) -> String {
+    pub fn version_in(&self, locale: Locale) -> String {
         let facts = ShowFacts {
             age_rating: self.age_rating.as_ref().map(|rating| rating.label.clone()).unwrap_or_default(),
             attributes: self.attributes.clone(),
@@ -127,7 +128,7 @@ impl Show {
             subtitle_language: self.subtitle_language.clone().unwrap_or_default(),
             note: String::new(),
         };
-        facts.line(language)
+        papers::facts::line(&facts, locale)
     }
 }
 
@@ -182,7 +183,8 @@ impl Film {
     /// Year, length, genre and rating, as far as they are known.
     pub fn facts(&self) -> String {
         let year = self.release_date.as_ref().and_then(|date| date.get(..4)).map(str::to_owned);
-        let length = self.runtime_min.map(|minutes| format!("{minutes} min"));
+        let length =
+            self.runtime_min.map(|minutes| Locale::default().plural("page.runtime", minutes as usize, &[]));
         let facts = [year, length, self.genre.clone(), self.rating.clone()];
         facts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
     }

@@ -61,9 +61,9 @@ fn prices_of_other_channels_are_not_advertised() {
 #[test]
 fn a_show_states_time_place_and_price() {
     let page = show_page(show_json("scheduled"));
-    assert_eq!(page.title.unwrap(), "Oz &amp; &lt;Co&gt;, Sat 21 Nov 2026, 20:15 – Marquee");
+    assert_eq!(page.title.unwrap(), "Oz & <Co>, Sat 21 Nov 2026, 20:15 – Marquee");
     assert!(
-        page.content.contains("<a href=\"/films/oz-co-mov_1\">Oz &amp; &lt;Co&gt;</a>"),
+        page.content.contains("<a href=\"/films/oz-co-mov_1\">Oz &#38; &#60;Co&#62;</a>"),
         "{}",
         page.content
     );
@@ -81,7 +81,7 @@ fn a_show_states_its_version_unless_it_is_private() {
     let mut json = show_json("scheduled");
     (json["attributes"], json["note"]) = (json!(["imax", "<b>"]), json!("With a talk"));
     let page = show_page(json.clone());
-    assert!(page.content.contains("<p>IMAX, &lt;b&gt;</p><p>With a talk</p>"), "{}", page.content);
+    assert!(page.content.contains("<p>IMAX, &#60;b&#62;</p><p>With a talk</p>"), "{}", page.content);
     json["visibility"] = json!("private");
     let page = show_page(json);
     assert_eq!(Insertions { data: String::new(), ..page }, Insertions::hidden_from_search());
@@ -99,7 +99,38 @@ fn text_from_the_api_is_escaped() {
     }
     assert_eq!(page.head.matches("</script>").count(), 1, "{}", page.head);
     assert!(page.content.contains("1939 · 103 min · Musical"), "{}", page.content);
-    assert!(page.content.contains("With Judy &quot;J&quot; Garland"), "{}", page.content);
+    assert!(page.content.contains("With Judy &#34;J&#34; Garland"), "{}", page.content);
+}
+
+#[test]
+fn the_last_free_seat_is_singular() {
+    let mut json = show_json("scheduled");
+    json["availability"]["free"] = json!(1);
+    assert!(show_page(json).content.ends_with("<p>Tickets from 9.05 EUR, 1 seat free</p>"));
+}
+
+#[test]
+fn the_home_page_lists_films_shows_and_cinemas() {
+    let answers = [
+        ("shows", json!({"items": [show_json("canceled")]})),
+        ("cinemas", json!({"items": [cinema_json()]})),
+    ];
+    assert_eq!(
+        insertions("/", &Answers::of(&answers)).content,
+        "<h1>Films now showing</h1><ul><li><a href=\"/films/oz-co-mov_1\">Oz &#38; &#60;Co&#62;</a></li></ul>\
+         <h2>Next shows</h2><ul><li><a href=\"/shows/oz-co-shw_1\"><time datetime=\"2026-11-21T20:15:00+01:00\">\
+         Sat 21 Nov 2026, 20:15</time></a>, Oz &#38; &#60;Co&#62;, Lichtburg, Hall 1 (canceled)</li></ul>\
+         <h2>Cinemas</h2><ul><li><a href=\"/cinemas/lichtburg-cin_1\">Lichtburg</a>, Ring 1, Essen</li></ul>"
+    );
+}
+
+#[test]
+fn a_cinema_without_shows_says_so() {
+    let answers = Answers::of(&[("cinema", cinema_json()), ("shows", json!({"items": []}))]);
+    assert_eq!(
+        insertions("/cinemas/{id}", &answers).content,
+        "<h1>Lichtburg</h1><p>Ring 1, Essen</p><h2>Next shows</h2><p>There are no shows at the moment.</p>"
+    );
 }
 
 #[test]

@@ -10,10 +10,10 @@ use std::time::Duration;
 
 use axum::response::Response;
 use common::http::{Path, Query};
-use common::problem::ProblemDetails;
 use common::{CinemaId, Problem};
 use http::{HeaderMap, HeaderValue, StatusCode};
 use jiff::civil::Date;
+use locales::Locale;
 use serde::Deserialize;
 
 use self::document::Feed;
@@ -97,7 +97,7 @@ impl FeedQuery {
         (status = 200, description = "The programme", body = Feed,
          headers(("ETag" = String, description = "changes with the content"))),
         (status = 304, description = "The copy that `If-None-Match` names is current"),
-        (status = 404, description = "There is no such cinema", body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 404, description = "There is no such cinema"),
     ),
 )]
 pub async fn json(
@@ -122,7 +122,7 @@ pub async fn json(
         (status = 200, description = "The calendar", body = String, content_type = "text/calendar",
          headers(("ETag" = String, description = "changes with the content"))),
         (status = 304, description = "The copy that `If-None-Match` names is current"),
-        (status = 404, description = "There is no such cinema", body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 404, description = "There is no such cinema"),
     ),
 )]
 pub async fn calendar(
@@ -197,7 +197,7 @@ fn entries(Programme { cinema, shows, .. }: &Programme, site: &Site, language: O
             location: format!("{}, {}", cinema.name, cinema.address),
             facts: vec![
                 show.hall_name.clone(),
-                show.version_in(language.unwrap_or("en")),
+                show.version_in(Locale::negotiate(language)),
                 show.note.clone().unwrap_or_default(),
             ],
             url: site.url(&show.path()),
