@@ -3,41 +3,33 @@
 //!
 //! Invariant: a change, its feed position and its audit line commit in one transaction. This crate knows
 //! nothing of what regions own (cinemas, shows, tickets).
+//!
+//! `layers.rs` lists the modules from the bottom up.
 
+mod access;
 mod accounts;
-mod app;
-mod audit;
-mod caller_region;
-mod client;
+mod audit_log;
+mod auth;
 mod companies;
-mod config;
 mod customers;
-mod database_contact;
-mod db;
+mod delivery;
 mod events;
-mod fault;
 mod feed;
-mod gifts;
+mod guests;
 pub mod health;
-mod jwks;
-mod keys;
-mod language;
-mod mail;
+#[cfg(test)]
+mod layers;
+mod legacy;
 mod master_key;
-mod message_limits;
-mod metrics;
 mod movies;
 mod notices;
-mod passwords;
-mod patch;
-mod person_keys;
-mod platform_version;
+mod outbox;
+mod people;
 mod policy;
-mod problems;
 mod routes;
-mod sms;
+mod runtime;
 mod start;
-mod throttle;
+mod transport;
 mod upkeep;
 mod webhooks;
 
@@ -62,20 +54,22 @@ use tokio_util::task::TaskTracker;
 use tonic::transport::Server;
 use tonic::transport::server::TcpIncoming;
 
-pub use accounts::first_admin::has_admin;
+pub use auth::first_admin::has_admin;
 pub use companies::shop::REDRAW_LOGO;
-pub use config::{BootstrapAdmin, Config};
-pub use mail::MailConfig;
-pub use mail::letter::send_letter;
 pub use master_key::reseal;
-pub use passwords::Argon2Config;
 pub use policy::rights::PERMISSIONS;
 pub use routes::{PERMISSIONS as ROUTES, document};
-pub use sms::SmsConfig;
-pub use webhooks::WebhooksConfig;
+pub use runtime::config::{BootstrapAdmin, Config};
+pub use runtime::passwords::Argon2Config;
+pub use transport::mail::send_letter;
+pub use transport::mail_config::MailConfig;
+pub use transport::sms::SmsConfig;
+pub use transport::webhook_addresses::WebhooksConfig;
 
-use crate::app::App;
-use crate::database_contact::DatabaseContact;
+use crate::runtime::app::App;
+use crate::runtime::database_contact::DatabaseContact;
+use crate::runtime::{db, grpc, keys, problems};
+use crate::transport::{mail, sms};
 
 /// How long requests in progress may take after shutdown begins.
 const DRAIN: Duration = Duration::from_secs(10);
@@ -98,7 +92,7 @@ async fn serve(config: Config, needs: [Dependency; 3], stop: CancellationToken) 
     let inner = stop.child_token();
     let _guard = inner.clone().drop_guard();
 
-    let transport = mail::transport::Transport::new(&config.mail)?.map(Arc::new);
+    let transport = mail::Transport::new(&config.mail)?.map(Arc::new);
     let sms_provider = sms::provider::from_config(&config.sms)?;
     let pool = db::pool(&config, 1)?;
     if !start::wait_for_schema(&pool, &schema, &inner).await? {
@@ -117,32 +111,24 @@ async fn serve(config: Config, needs: [Dependency; 3], stop: CancellationToken) 
 
     let tasks = TaskTracker::new();
     let contact = DatabaseContact::established();
-    tasks.spawn(app.feed.clone().watch_head(postgres, contact.clone(), inner.clone()));
-    let (own_authority, keys) = (app.authority.clone(), app.keys.clone());
-    tasks.spawn(app.feed.clone().apply_to_process(
-        own_authority,
-        keys,
-        app.month_keys.clone(),
-        authority,
-        inner.clone(),
-    ));
+    let feed = feed::Feed::new(app.clone())?;
+    tasks.spawn(feed.clone().watch_head(postgres, contact.clone(), inner.clone()));
+    tasks.spawn(feed.clone().apply_to_process(authority, inner.clone()));
     tasks.spawn(upkeep::run(app.clone(), inner.clone()));
     tasks.spawn(customers::index(app.clone(), inner.clone()));
     tasks.spawn(webhooks::sender::run(app.clone(), inner.clone()));
     tasks.spawn(webhooks::upkeep::run(app.clone(), inner.clone()));
     let (mail_enabled, sms_enabled) = (transport.is_some(), sms_provider.is_some());
     if let Some(transport) = transport.clone() {
-        tasks.spawn(mail::sender::run_orders(app.clone(), transport, inner.clone()));
+        tasks.spawn(delivery::mail::run_orders(app.clone(), transport, inner.clone()));
     }
-    tasks.spawn(mail::sender::run(app.clone(), transport, inner.clone()));
+    tasks.spawn(delivery::mail::run(app.clone(), transport, inner.clone()));
     if let Some(provider) = sms_provider {
-        tasks.spawn(sms::sender::run(app.clone(), provider, inner.clone()));
+        tasks.spawn(delivery::sms::run(app.clone(), provider, inner.clone()));
     }
 
-    let feed = feed::server::Server { feed: app.feed.clone(), tls: tls.clone(), stop: inner.clone() };
-    let audit = audit::regions::Server { app: app.clone(), tls: tls.clone() };
-    let guests = accounts::guests::adoption::Server { app: app.clone(), tls: tls.clone() };
-    let notices = notices::server::Server { app: app.clone(), tls: tls.clone(), mail_enabled, sms_enabled };
+    let feed = feed::server::Server { feed, tls: tls.clone(), stop: inner.clone() };
+    let server = grpc::Server { app: app.clone(), tls: tls.clone(), mail_enabled, sms_enabled };
     let incoming = tls.incoming(TcpIncoming::from(grpc_listener).with_nodelay(Some(true)));
     let admitting = contact.clone();
     let incoming = incoming.filter_map(move |accepted| accepted.map(|one| admitting.admit(one)).transpose());
@@ -150,13 +136,13 @@ async fn serve(config: Config, needs: [Dependency; 3], stop: CancellationToken) 
         .http2_keepalive_interval(Some(Duration::from_secs(5)))
         .http2_keepalive_timeout(Some(Duration::from_secs(5)))
         .add_service(FeedServer::new(feed))
-        .add_service(CompaniesServer::new(companies::regions::Server { app: app.clone(), tls: tls.clone() }))
-        .add_service(CustomersServer::new(customers::Server { app: app.clone(), tls: tls.clone() }))
-        .add_service(AuditLogServer::new(audit))
-        .add_service(EventsServer::new(events::regions::Server { pool: app.pool.clone(), tls: tls.clone() }))
-        .add_service(GiftsServer::new(gifts::Server { app: app.clone(), tls: tls.clone(), mail_enabled }))
-        .add_service(GuestsServer::new(guests))
-        .add_service(NoticesServer::new(notices))
+        .add_service(CompaniesServer::new(server.clone()))
+        .add_service(CustomersServer::new(server.clone()))
+        .add_service(AuditLogServer::new(server.clone()))
+        .add_service(EventsServer::new(server.clone()))
+        .add_service(GiftsServer::new(server.clone()))
+        .add_service(GuestsServer::new(server.clone()))
+        .add_service(NoticesServer::new(server))
         .serve_with_incoming_shutdown(incoming, inner.clone().cancelled_owned());
     let mut grpc = tokio::spawn(grpc);
 

@@ -8,8 +8,9 @@ use common::seal::{CannotOpen, SealingKey};
 use deadpool_postgres::Pool;
 
 use crate::accounts::second_factor;
-use crate::config::Config;
-use crate::{keys, person_keys, webhooks};
+use crate::runtime::config::Config;
+use crate::runtime::{keys, person_keys};
+use crate::webhooks;
 
 const CONTEXT: &str = "derivation-key";
 

@@ -11,18 +11,17 @@ use common::routes;
 use utoipa::openapi::OpenApi;
 use utoipa_axum::router::OpenApiRouter;
 
-use crate::accounts::{
-    api_keys, auth, consents, email, first_admin, guests, me, own_data, password, people, phone, recover,
-    second_factor, sessions, token, users,
-};
-use crate::app::App;
-use crate::companies::invitations::{accept as invited, manage as invitations};
-use crate::companies::{handlers as companies, membership, shop, subscribers, team};
-use crate::mail::trial;
+use crate::access::{api_keys, invite, join, membership, policies, team, users};
+use crate::accounts::{second_factor, sessions};
+use crate::auth::{email, first_admin, jwks, password, phone, recover, sign_up, token};
+use crate::companies::{handlers as companies, shop, subscribers};
+use crate::delivery::test_mail;
+use crate::events::list;
 use crate::movies::{handlers as movies, import};
-use crate::policy::handlers as policies;
+use crate::people::{self, consents, me, own_data};
+use crate::runtime::app::App;
 use crate::webhooks::{deliveries, manage as webhooks};
-use crate::{audit, jwks};
+use crate::{audit_log, guests, health};
 
 pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/auth/signup", Public),
@@ -113,14 +112,14 @@ pub const PERMISSIONS: &[(&str, &str, Permission)] = &[
 
 fn documented() -> OpenApiRouter<App> {
     OpenApiRouter::new()
-        .routes(routes!(auth::sign_up))
+        .routes(routes!(sign_up::sign_up))
         .routes(routes!(first_admin::create))
         .routes(routes!(token::create))
         .routes(routes!(guests::open))
         .routes(routes!(guests::open_by_mail))
         .routes(routes!(guests::links::send))
         .routes(routes!(guests::set_password))
-        .routes(routes!(auth::verify))
+        .routes(routes!(sign_up::verify))
         .routes(routes!(sessions::logout))
         .routes(routes!(sessions::list, sessions::delete_all))
         .routes(routes!(sessions::delete))
@@ -156,20 +155,20 @@ fn documented() -> OpenApiRouter<App> {
         .routes(routes!(team::list))
         .routes(routes!(team::set_roles, team::remove))
         .routes(routes!(team::reset_second_factor))
-        .routes(routes!(invitations::list, invitations::create))
-        .routes(routes!(invitations::resend))
-        .routes(routes!(invitations::withdraw))
-        .routes(routes!(invited::read))
-        .routes(routes!(invited::accept))
-        .routes(routes!(invited::sign_up))
+        .routes(routes!(invite::list, invite::create))
+        .routes(routes!(invite::resend))
+        .routes(routes!(invite::withdraw))
+        .routes(routes!(join::read))
+        .routes(routes!(join::accept))
+        .routes(routes!(join::sign_up))
         .routes(routes!(membership::list))
         .routes(routes!(membership::leave))
         .routes(routes!(policies::list, policies::add, policies::remove))
-        .routes(routes!(audit::handlers::list))
-        .routes(routes!(crate::events::list::list))
-        .routes(routes!(crate::health::read))
-        .routes(routes!(trial::read))
-        .routes(routes!(trial::send))
+        .routes(routes!(audit_log::handlers::list))
+        .routes(routes!(list::list))
+        .routes(routes!(health::read))
+        .routes(routes!(test_mail::read))
+        .routes(routes!(test_mail::send))
         .routes(routes!(webhooks::list, webhooks::create))
         .routes(routes!(webhooks::get, webhooks::update, webhooks::delete))
         .routes(routes!(webhooks::rotate))

@@ -8,9 +8,10 @@ use deadpool_postgres::Pool;
 use migrations::Schema;
 use tokio_util::sync::CancellationToken;
 
-use crate::accounts::{first_admin, login_keys, store};
-use crate::app::App;
-use crate::{person_keys, policy};
+use crate::auth::first_admin;
+use crate::runtime::app::App;
+use crate::runtime::person_keys;
+use crate::{accounts, legacy, policy};
 
 const RETRY: Duration = Duration::from_millis(500);
 
@@ -43,13 +44,12 @@ pub async fn wait_for_schema(
 
 /// Creates what a new database lacks. Several processes may do this at the same time.
 pub async fn seed(app: &App) -> anyhow::Result<()> {
-    policy::store::seed(&app.pool).await?;
+    policy::seed::run(&app.pool).await?;
     person_keys::ensure_months(&app.pool, &app.sealing, app.config.contacts_kept_months).await?;
     app.keys.ensure(&app.pool, app.config.signing_key_days, app.config.access_token_secs).await?;
     // Loaded before the feed does so: a wrong master key must fail the start.
     app.keys.reload(&app.pool).await?;
-    store::fill_search_keys(&app.db().await?).await?;
-    login_keys::fill(&app.db().await?).await?;
-    crate::mail::tickets::seal_waiting(app, &app.db().await?).await?;
+    accounts::store::fill_search_keys(&app.db().await?).await?;
+    legacy::backfill(app, &app.db().await?).await?;
     Ok(first_admin::bootstrap(app).await?)
 }

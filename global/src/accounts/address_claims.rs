@@ -9,10 +9,11 @@ use common::authz::RoleGrant;
 use deadpool_postgres::{GenericClient, Transaction};
 
 use super::store::{self, NewAccount};
-use super::{User, auth, guests, login_keys};
-use crate::client::Client;
-use crate::fault::Result;
-use crate::{audit, db};
+use super::{User, login_keys};
+use crate::accounts;
+use crate::runtime::client::Client;
+use crate::runtime::fault::Result;
+use crate::runtime::{audit, db};
 
 /// Every account needs an address. One that has none to return to gets its id at this reserved domain (RFC 2606).
 pub const NO_MAILBOX: &str = "@no-address.invalid";
@@ -43,7 +44,7 @@ async fn claim_of(db: &impl GenericClient, user: &User) -> Result<Option<Claim>>
     }
     // A former guest who corrected a typing error knows no username, and could never sign in again.
     let is_only_login = former.is_none()
-        && user.username.as_deref().is_some_and(|name| name.starts_with(guests::USERNAME_PREFIX));
+        && user.username.as_deref().is_some_and(|name| name.starts_with(accounts::GUEST_PREFIX));
     Ok((!is_only_login || resists_reset(user)).then_some(Claim { former }))
 }
 
@@ -76,7 +77,7 @@ pub async fn release(tx: &Transaction<'_>, client: &Client, address: &str) -> Re
     db::run(tx, sql, &[&user.id.0, &email, &is_verified]).await?;
     login_keys::claim(tx, user.id).await?;
     db::run(tx, "DELETE FROM mail_tokens WHERE user_id = $1", &[&user.id.0]).await?;
-    audit::write_about(tx, client, None, "user.release_email", user.id).await
+    audit::write(tx, client.audit_entry(None, "user.release_email", user.id)).await
 }
 
 /// Frees the address, and creates an account for its holder.
@@ -87,10 +88,10 @@ pub async fn hand_over(
     password_hash: &str,
 ) -> Result<()> {
     release(tx, client, email).await?;
-    let (id, username) = (UserId::new(), &auth::random_username("user-"));
+    let (id, username) = (UserId::new(), &accounts::random_username("user-"));
     let name = email.rsplit_once('@').map_or(email, |(local, _)| local);
     let new = NewAccount { id, email, username, name, language: client.language.as_deref(), password_hash };
-    store::insert(tx, &new, auth::DEFAULT_ROLE).await?;
+    store::insert(tx, &new, accounts::DEFAULT_ROLE).await?;
     store::set_verified(tx, id).await?;
-    audit::write_about(tx, client, Some(id), "user.signup", id).await
+    audit::write(tx, client.audit_entry(Some(id), "user.signup", id)).await
 }

@@ -5,13 +5,13 @@ use common::Problem;
 use common::authz::Claims;
 use http::StatusCode;
 
+use super::attempts;
 use super::store::Account;
-use super::token;
-use crate::app::App;
-use crate::client::{Client, network};
-use crate::db;
-use crate::fault::Result;
-use crate::passwords::Check;
+use crate::runtime::app::App;
+use crate::runtime::client::{Client, network};
+use crate::runtime::db;
+use crate::runtime::fault::Result;
+use crate::runtime::passwords::Check;
 
 /// How long a sign-in counts as recent.
 const RECENT_SECS: f64 = 300.0;
@@ -20,9 +20,9 @@ const RECENT_SECS: f64 = 300.0;
 /// is no way to guess it.
 pub async fn check_password(app: &App, client: &Client, account: &Account, password: String) -> Result<()> {
     let name = account.user.id.to_string();
-    let attempt = token::count_attempt(app, &app.db().await?, &name, client).await?;
+    let attempt = attempts::count_attempt(app, &app.db().await?, &name, client).await?;
     let check = app.passwords.check(password, account.password_hash.clone()).await;
-    let (attempt, check) = token::cancel_if_unchecked(app, attempt, check.map_err(Into::into)).await?;
+    let (attempt, check) = attempts::cancel_if_unchecked(app, attempt, check.map_err(Into::into)).await?;
     if check == Check::Wrong {
         let detail = "the current password is wrong";
         return Err(Problem::new(StatusCode::UNAUTHORIZED, "invalid-credentials", detail).into());

@@ -7,16 +7,18 @@
 
 use common::UserId;
 use common::authz::{Policy, RoleGrant};
-use deadpool_postgres::GenericClient;
+use deadpool_postgres::{GenericClient, Transaction};
 use jiff::Timestamp;
 use tokio_postgres::types::Json;
 
 use super::store;
-use crate::app::App;
-use crate::fault::Result;
+use crate::outbox::tokens;
 use crate::policy::rights::is_within;
 use crate::policy::store::{Rules, load};
-use crate::{db, feed};
+use crate::runtime::app::App;
+use crate::runtime::client::Client;
+use crate::runtime::fault::Result;
+use crate::runtime::{db, feed};
 
 pub struct KeyRights {
     /// Never empty.
@@ -91,7 +93,7 @@ pub async fn made_by(
 /// The `ver` claim of a key's token: the feed's position, which every revocation raises. It must be read before the
 /// rights, so that a change in between voids the token.
 pub async fn token_version(db: &impl GenericClient) -> Result<i64> {
-    feed::store::head(db).await
+    feed::head(db).await
 }
 
 /// Revokes the access tokens of the keys that name more than they may do, after a change of the account `source` or,
@@ -109,8 +111,30 @@ pub async fn revoke_excess(
     let (rules, min_version) = (load(tx).await?, token_version(tx).await? + 1);
     for (key, named) in keys {
         if under(app, tx, &rules, policy, key).await?.is_none_or(|rights| rights.roles != named) {
-            feed::store::revoke_user(tx, key, min_version, app.tokens_expired_at()).await?;
+            feed::revoke_user(tx, key, min_version, app.tokens_expired_at()).await?;
         }
     }
     Ok(())
+}
+
+/// Revokes the access tokens of accounts whose roles were suspended or restored, and those of keys that have lost rights by
+/// it. `tx` holds the feed's lock. Returns the feed's position.
+pub async fn revoke_tokens(app: &App, tx: &Transaction<'_>, users: &[UserId]) -> Result<i64> {
+    let policy = load(tx).await?.compile(0).await?;
+    let source = if let [user] = users { Some(*user) } else { None };
+    revoke_excess(app, tx, &policy, source).await?;
+    let versions = store::raise_token_versions(tx, users).await?;
+    feed::revoke_users(tx, &versions, app.tokens_expired_at()).await
+}
+
+/// The id and the name of the key with this secret, if it is valid; records its use.
+pub async fn find_by_secret(
+    db: &impl GenericClient,
+    secret: &str,
+    client: &Client,
+) -> Result<Option<(UserId, String)>> {
+    let sql = "UPDATE api_keys SET last_used_at = now(), last_used_address = $2
+               WHERE hash = $1 AND revoked_at IS NULL AND (expires_at IS NULL OR expires_at > now()) RETURNING id, name";
+    let row = db::row(db, sql, &[&tokens::hash(secret), &client.address]).await?;
+    Ok(row.map(|row| (UserId(row.get(0)), row.get(1))))
 }

@@ -1,44 +1,27 @@
-//! Accounts, their roles and their sessions.
+//! Accounts and their credentials: sessions, access tokens, second factors, and the rights of API keys.
 
+pub mod access_tokens;
 pub mod address_claims;
-pub mod api_keys;
-pub mod auth;
+pub mod attempts;
 pub mod confirm;
-pub mod consents;
-pub mod email;
-pub mod first_admin;
-pub mod grants;
-pub mod guests;
-mod key_reach;
+pub mod creators;
 pub mod key_rights;
+pub mod linked_guests;
 pub mod login_keys;
-pub mod me;
-pub mod own_data;
-pub mod password;
-pub mod people;
-pub mod phone;
+pub mod phone_codes;
+mod pins;
 pub mod problems;
-pub mod recover;
-pub mod rules;
 pub mod second_factor;
 pub mod sessions;
 pub mod store;
-pub mod token;
-pub mod users;
 
-use common::authz::{Policy, RoleGrant};
+use common::authz::RoleGrant;
 use common::{CompanyId, Problem, RegionName, UserId};
-use deadpool_postgres::Transaction;
 use jiff::Timestamp;
 use serde::Serialize;
 
-use crate::app::App;
-use crate::fault::Result;
-use crate::policy::store::{has_admin, last_admin};
-use crate::{audit, feed};
-
 /// For a valid token whose subject has no account.
-fn no_account() -> Problem {
+pub fn no_account() -> Problem {
     Problem::unauthorized("the caller is an API key, which has no account, or its account was deleted")
 }
 
@@ -87,7 +70,7 @@ impl User {
     }
 
     pub fn is_staff(&self) -> bool {
-        self.roles.iter().any(|grant| grant.role != auth::DEFAULT_ROLE)
+        self.roles.iter().any(|grant| grant.role != DEFAULT_ROLE)
     }
 
     pub fn is_member_of(&self, company: CompanyId) -> bool {
@@ -95,28 +78,14 @@ impl User {
     }
 }
 
-/// Commits a change that can take admin rights from `user`: disabling the account, or replacing its
-/// roles. Revokes the access tokens below `token_version` and writes the audit line in the same transaction.
-/// Returns the feed position, to be published once the connection is back in the pool.
-///
-/// `had_admin` is the result of [`has_admin`] before the change. If no admin is left after it, nothing is
-/// committed and the error is a 409. `tx` must have held the feed lock since before that first check; otherwise
-/// two admins could remove each other at the same time.
-async fn commit_rights_change(
-    app: &App,
-    tx: Transaction<'_>,
-    policy: &Policy,
-    had_admin: bool,
-    user: UserId,
-    token_version: i64,
-    entry: audit::Entry<'_>,
-) -> Result<i64> {
-    if had_admin && !has_admin(&tx, policy).await? {
-        return Err(last_admin().into());
-    }
-    key_rights::revoke_excess(app, &tx, policy, Some(user)).await?;
-    let position = feed::store::revoke_user(&tx, user, token_version, app.tokens_expired_at()).await?;
-    audit::write(&tx, entry).await?;
-    tx.commit().await?;
-    Ok(position)
+/// The role of every new account.
+pub const DEFAULT_ROLE: &str = "customer";
+
+/// For an account whose owner has chosen none.
+pub fn random_username(prefix: &str) -> String {
+    let random: [u8; 10] = rand::random();
+    format!("{prefix}{}", data_encoding::BASE32_NOPAD.encode(&random).to_lowercase())
 }
+
+/// Of the usernames of guests.
+pub const GUEST_PREFIX: &str = "guest-";

@@ -6,21 +6,21 @@
 
 use axum::extract::State;
 use common::authz::Authorized;
-use common::http::{Json, Page, Paging, Path, Query};
+use common::http::{Json, Page, Path, Query};
 use common::seal::SealingKey;
 use common::{Problem, ReservationId, SessionId, UserId};
-use deadpool_postgres::GenericClient;
+use deadpool_postgres::{GenericClient, Transaction};
 use http::StatusCode;
 use jiff::{SignedDuration, Timestamp};
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 use sha2::{Digest, Sha256};
 
-use crate::app::App;
-use crate::audit::{self, parse_cursor};
-use crate::client::Client;
-use crate::db;
-use crate::fault::Result;
-use crate::feed::store;
+use super::{key_rights, pins};
+use crate::runtime::app::App;
+use crate::runtime::client::Client;
+use crate::runtime::fault::Result;
+use crate::runtime::input::{self, PageQuery};
+use crate::runtime::{audit, db, feed};
 
 /// How long an exchange may be repeated. Two tabs of a browser may also use the same token at once.
 const REPEAT_SECS: f64 = 10.0;
@@ -50,18 +50,6 @@ pub async fn insert(
     db: &impl GenericClient,
     id: SessionId,
     user: UserId,
-    refresh: &RefreshToken,
-    client: &Client,
-    expires_at: Timestamp,
-) -> Result<()> {
-    insert_hashed(db, id, user, &refresh.hash(), client, expires_at).await
-}
-
-/// As [`insert`], for a refresh token of which only the hash is known.
-pub async fn insert_hashed(
-    db: &impl GenericClient,
-    id: SessionId,
-    user: UserId,
     refresh_hash: &[u8],
     client: &Client,
     expires_at: Timestamp,
@@ -70,8 +58,7 @@ pub async fn insert_hashed(
                VALUES ($1, $2, $3, $4, $5, $6)";
     let params: &db::Params<'_> =
         &[&id.0, &user.0, &refresh_hash, &client.device, &client.address, &expires_at];
-    db::run(db, sql, params).await?;
-    Ok(())
+    db::execute(db, sql, params).await
 }
 
 /// Exchanges the valid refresh token of an active session for `new`; `None` for any other token.
@@ -129,24 +116,35 @@ pub async fn end_all(
     user: UserId,
     except: Option<SessionId>,
 ) -> Result<Vec<SessionId>> {
-    crate::customers::cashiers::end_pins(db, user).await?;
+    pins::end_pins(db, user).await?;
     let sql = "UPDATE sessions SET ended_at = now()
                WHERE user_id = $1 AND ended_at IS NULL AND ($2::uuid IS NULL OR id <> $2) RETURNING id";
     let rows = db::rows(db, sql, &[&user.0, &except.map(|s| s.0)]).await?;
     Ok(rows.iter().map(|row| SessionId(row.get(0))).collect())
 }
 
+/// As [`end_all`], and revokes their access tokens. Returns the feed's position.
+pub async fn revoke_all(
+    app: &App,
+    tx: &Transaction<'_>,
+    user: UserId,
+    except: Option<SessionId>,
+) -> Result<i64> {
+    feed::revoke_sessions(tx, &end_all(tx, user, except).await?, app.tokens_expired_at()).await
+}
+
 pub async fn extend(db: &impl GenericClient, session: SessionId, expires_at: Timestamp) -> Result<()> {
-    db::run(db, "UPDATE sessions SET expires_at = $2 WHERE id = $1", &[&session.0, &expires_at])
-        .await
-        .map(drop)
+    db::execute(db, "UPDATE sessions SET expires_at = $2 WHERE id = $1", &[&session.0, &expires_at]).await
 }
 
 /// Makes a new session open this order only.
 pub async fn restrict(db: &impl GenericClient, session: SessionId, order: ReservationId) -> Result<()> {
-    db::run(db, "UPDATE sessions SET reservation_id = $2 WHERE id = $1", &[&session.0, &order.to_string()])
-        .await?;
-    Ok(())
+    db::execute(
+        db,
+        "UPDATE sessions SET reservation_id = $2 WHERE id = $1",
+        &[&session.0, &order.to_string()],
+    )
+    .await
 }
 
 /// `None` if the session opens the whole account.
@@ -176,15 +174,6 @@ pub async fn purge(db: &impl GenericClient) -> Result<u64> {
     db::run(db, sql, &[]).await
 }
 
-impl App {
-    /// The time at which every access token that is valid now has expired.
-    pub fn tokens_expired_at(&self) -> Timestamp {
-        let lifetime_secs = self.config.access_token_secs.max(common::authz::region_token::LIFETIME_SECS);
-        // The margin covers servers whose clocks are slow.
-        common::clock::now() + SignedDuration::from_secs(i64::from(lifetime_secs) + 60)
-    }
-}
-
 /// One sign-in of one device.
 #[derive(Debug, Serialize, utoipa::ToSchema)]
 pub struct Session {
@@ -200,29 +189,18 @@ pub struct Session {
     pub current: bool,
 }
 
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
-pub struct SessionsQuery {
-    #[param(minimum = 1, maximum = 200)]
-    pub limit: Option<u32>,
-    /// The `next_cursor` of the page before.
-    pub cursor: Option<String>,
-}
-
 /// The caller's own sessions, newest first.
 #[utoipa::path(get, path = "/v1/auth/sessions", tag = "auth", operation_id = "list_sessions",
-    params(SessionsQuery),
+    params(PageQuery),
     responses((status = 200, description = "The caller's active sessions", body = Page<Session>)))]
 pub async fn list(
     State(app): State<App>,
     authorized: Authorized,
-    Query(query): Query<SessionsQuery>,
+    Query(query): Query<PageQuery>,
 ) -> Result<Json<Page<Session>>> {
     let claims = &authorized.actor()?.claims;
-    let paging = Paging { limit: query.limit, cursor: query.cursor };
-    let limit = paging.limit()?;
-    let before = parse_cursor::<SessionId>(&paging)?.map(|s| s.0);
+    let (limit, before) = input::page::<SessionId>(query.limit, query.cursor)?;
+    let before = before.map(|s| s.0);
     let sql = "SELECT id, device, address, created_at, last_seen_at, expires_at FROM sessions
                WHERE user_id = $1 AND ended_at IS NULL AND expires_at > now()
                  AND ($2::uuid IS NULL OR id < $2) ORDER BY id DESC LIMIT $3";
@@ -254,19 +232,17 @@ pub async fn logout(State(app): State<App>, authorized: Authorized, client: Clie
     if !end_and_publish(&app, claims.sub, claims.sid, "session.end", Some(claims.sub), &client).await? {
         // The token is valid although its session is not active: a restored backup lacks the sessions that began later.
         let mut db = app.db().await?;
-        let tx = db.transaction().await?;
-        store::lock(&tx).await?;
+        let tx = feed::begin(&mut db).await?;
         // All tokens of an API key have one session, so ending it would void its future tokens too.
         let is_key = db::row(&tx, "SELECT FROM api_keys WHERE id = $1", &[&claims.sub.0]).await?.is_some();
         let position = if is_key {
-            let min_version = super::key_rights::token_version(&tx).await? + 1;
-            store::revoke_user(&tx, claims.sub, min_version, app.tokens_expired_at()).await?
+            let min_version = key_rights::token_version(&tx).await? + 1;
+            feed::revoke_user(&tx, claims.sub, min_version, app.tokens_expired_at()).await?
         } else {
-            store::revoke_sessions(&tx, &[claims.sid], app.tokens_expired_at()).await?
+            feed::revoke_sessions(&tx, &[claims.sid], app.tokens_expired_at()).await?
         };
         tx.commit().await?;
-        drop(db);
-        app.feed.publish(position).await;
+        app.feed.release_and_publish(db, position).await;
     }
     Ok(StatusCode::NO_CONTENT)
 }
@@ -301,22 +277,15 @@ pub async fn delete_all(
 ) -> Result<StatusCode> {
     let user = authorized.actor()?.user();
     let mut db = app.db().await?;
-    let tx = db.transaction().await?;
-    store::lock(&tx).await?;
+    let tx = feed::begin(&mut db).await?;
     let ended = end_all(&tx, user, None).await?;
-    let position = store::revoke_sessions(&tx, &ended, app.tokens_expired_at()).await?;
-    let entry = audit::Entry {
-        actor: Some(user),
-        action: "session.end_all",
-        target: user.to_string(),
-        before: Some(serde_json::json!({ "sessions": ended })),
-        after: None,
-        address: &client.address,
-    };
+    let position = feed::revoke_sessions(&tx, &ended, app.tokens_expired_at()).await?;
+    let entry = client
+        .audit_entry(Some(user), "session.end_all", user)
+        .before(serde_json::json!({ "sessions": ended }));
     audit::write(&tx, entry).await?;
     tx.commit().await?;
-    drop(db);
-    app.feed.publish(position).await;
+    app.feed.release_and_publish(db, position).await;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -331,16 +300,17 @@ pub async fn end_and_publish(
     client: &Client,
 ) -> Result<bool> {
     let mut db = app.db().await?;
-    let tx = db.transaction().await?;
-    store::lock(&tx).await?;
+    let tx = feed::begin(&mut db).await?;
     if !end(&tx, user, session).await? {
         return Ok(false);
     }
-    let position = store::revoke_sessions(&tx, &[session], app.tokens_expired_at()).await?;
-    let (target, address) = (session.to_string(), client.address.as_str());
-    audit::write(&tx, audit::Entry { actor, action, target, before: None, after: None, address }).await?;
+    let position = feed::revoke_sessions(&tx, &[session], app.tokens_expired_at()).await?;
+    audit::write(&tx, client.audit_entry(actor, action, session)).await?;
     tx.commit().await?;
-    drop(db);
-    app.feed.publish(position).await;
+    app.feed.release_and_publish(db, position).await;
     Ok(true)
+}
+
+pub fn session_end(app: &App) -> Timestamp {
+    common::clock::now() + SignedDuration::from_secs(app.config.refresh_token_secs.into())
 }

@@ -10,17 +10,18 @@ use tokio_postgres::Row;
 use tokio_postgres::types::Json;
 use uuid::Uuid;
 
-use super::{User, login_keys};
-use crate::db;
-use crate::fault::Result;
-use crate::person_keys::Salt;
-use crate::sms::codes;
+use super::{User, linked_guests, login_keys, phone_codes};
+use crate::runtime::account_rules::login_key;
+use crate::runtime::db;
+use crate::runtime::fault::Result;
+use crate::runtime::person_keys::Salt;
 
 /// An account, including the fields that only this service may see.
 pub struct Account {
     pub user: User,
     pub password_hash: Option<String>,
     pub token_version: i64,
+    pub pins_ended_at_ms: i64,
     /// The account's key is derived from this salt; deleting the account deletes the salt.
     pub person_salt: Option<Salt>,
     /// Whether the phone number was verified while the email address was verified too.
@@ -78,6 +79,7 @@ impl Account {
             },
             password_hash: row.get("password_hash"),
             token_version: row.get("token_version"),
+            pins_ended_at_ms: row.get("pins_ended_at_ms"),
             person_salt: Salt::of(row),
             phone_verified_by_owner: row.get("phone_verified_by_owner"),
             deleted: row.get("deleted"),
@@ -92,7 +94,7 @@ macro_rules! select_account {
         concat!(
             "SELECT u.id, u.email, u.username, u.name, u.region, u.language, u.phone, u.phone_verified,
                     u.phone_verified_by_owner, u.sms, u.email_verified, u.disabled, u.created_at, u.version,
-                    u.password_hash, u.token_version, u.person_salt, u.person_mask,
+                    u.password_hash, u.token_version, u.person_salt, u.person_mask, u.pins_ended_at_ms,
                     u.deleted_at IS NOT NULL AS deleted, u.guest,
                     EXISTS (SELECT FROM second_factors WHERE user_id = u.id AND enabled) AS second_factor,
                     ARRAY(SELECT role FROM user_roles WHERE user_id = u.id ORDER BY role, region) AS role_names,
@@ -161,7 +163,7 @@ pub async fn find_for_update(db: &impl GenericClient, id: UserId) -> Result<Opti
 pub async fn find_for_token(db: &impl GenericClient, id: UserId) -> Result<Option<Account>> {
     db::run(db, "SELECT FROM users WHERE id = $1 FOR SHARE", &[&id.0]).await?;
     let Some(account) = find(db, id).await? else { return Ok(None) };
-    Ok(Some(Account { guests: super::guests::of_account::find(db, &account.user).await?, ..account }))
+    Ok(Some(Account { guests: linked_guests::find(db, &account.user).await?, ..account }))
 }
 
 /// Finds an account by username or email address, except guests by their address. The database's own `lower()`
@@ -172,7 +174,7 @@ pub async fn find_by_login(db: &impl GenericClient, login: &str) -> Result<Optio
             OR lower(u.username) = lower($1) OR (lower(u.email) = lower($1) AND NOT u.guest)
          ORDER BY lower($1) IN (lower(u.username), lower(u.email)) DESC LIMIT 1"
     );
-    Ok(db::row(db, sql, &[&login, &login_keys::key(login)]).await?.as_ref().map(Account::from_row))
+    Ok(db::row(db, sql, &[&login, &login_key(login)]).await?.as_ref().map(Account::from_row))
 }
 
 /// The filter and the page of a list of accounts.
@@ -343,7 +345,7 @@ pub async fn remove_phone(db: &impl GenericClient, id: UserId) -> Result<()> {
     let sql = "UPDATE users SET phone = NULL, phone_verified = false, phone_verified_by_owner = false,
                                 sms = false, version = version + 1 WHERE id = $1";
     db::run(db, sql, &[&id.0]).await?;
-    codes::delete(db, id).await?;
+    phone_codes::delete(db, id).await?;
     Ok(())
 }
 
@@ -357,16 +359,14 @@ pub async fn set_phone_verified(db: &impl GenericClient, id: UserId, phone: &str
 
 pub async fn set_password(db: &impl GenericClient, id: UserId, hash: &str) -> Result<()> {
     let sql = "UPDATE users SET password_hash = $2, version = version + 1 WHERE id = $1";
-    db::run(db, sql, &[&id.0, &hash]).await?;
-    Ok(())
+    db::execute(db, sql, &[&id.0, &hash]).await
 }
 
 /// Marks the email address as verified.
 pub async fn set_verified(db: &impl GenericClient, id: UserId) -> Result<()> {
     let sql = "UPDATE users SET email_verified = true, version = version + 1
                WHERE id = $1 AND NOT email_verified";
-    db::run(db, sql, &[&id.0]).await?;
-    Ok(())
+    db::execute(db, sql, &[&id.0]).await
 }
 
 /// Replaces the hash of the same password by one of the configured cost. Returns false if the hash has changed

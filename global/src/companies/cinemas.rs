@@ -8,13 +8,12 @@ use deadpool_postgres::GenericClient;
 use tokio::time::{Instant, sleep};
 use uuid::Uuid;
 
-use crate::app::App;
-use crate::db;
-use crate::fault::Result;
+use crate::legacy::since;
+use crate::runtime::app::App;
+use crate::runtime::db;
+use crate::runtime::fault::Result;
 
 pub const UNKNOWN: &str = "there is no such cinema; if it is new, try again in a moment";
-/// The platform version from which ids are checked, so that all processes respond alike during an upgrade.
-const CHECKED_FROM: i64 = 4;
 /// Regions send their lines at least once a second.
 const PATIENCE: Duration = Duration::from_secs(4);
 const POLL: Duration = Duration::from_millis(100);
@@ -33,17 +32,17 @@ pub async fn unknown(db: &impl GenericClient, cinemas: &[CinemaId]) -> Result<Ve
         return Ok(Vec::new());
     }
     let (ids, targets): (Vec<Uuid>, Vec<String>) = cinemas.iter().map(|id| (id.0, id.to_string())).unzip();
-    let rows = db::rows(db, WITHOUT_LINE, &[&ids, &targets, &CHECKED_FROM]).await?;
+    let rows = db::rows(db, WITHOUT_LINE, &[&ids, &targets, &since::CHECKED_CINEMAS]).await?;
     Ok(rows.iter().map(|row| CinemaId(row.get(0))).collect())
 }
 
-/// Waits for cinemas that were created a moment ago, and returns whether all are known. Hold no connection meanwhile.
-pub async fn wait_for(app: &App, mut cinemas: Vec<CinemaId>) -> Result<bool> {
+/// Waits for cinemas that were created a moment ago, and returns those that stay unknown. Hold no connection meanwhile.
+pub async fn wait_for(app: &App, mut cinemas: Vec<CinemaId>) -> Result<Vec<CinemaId>> {
     let deadline = Instant::now() + PATIENCE;
     loop {
         cinemas = unknown(&app.db().await?, &cinemas).await?;
         if cinemas.is_empty() || Instant::now() >= deadline {
-            return Ok(cinemas.is_empty());
+            return Ok(cinemas);
         }
         sleep(POLL).await;
     }

@@ -3,20 +3,19 @@
 use axum::extract::State;
 use axum::response::Response;
 use common::authz::{Authorized, Place};
-use common::http::{Conditions, Json, Page, Paging, Path, Query, reject_invalid_fields, with_etag};
-use common::problem::ProblemDetails;
+use common::http::{Conditions, Json, Page, Path, Query, reject_invalid_fields, with_etag};
 use common::{CompanyId, Problem};
 use http::{HeaderValue, StatusCode, header};
 use serde::Deserialize;
 
 use super::{Company, Facts, store};
-use crate::accounts::{self, grants};
-use crate::app::App;
-use crate::audit::{self, parse_cursor};
-use crate::client::Client;
-use crate::fault::Result;
-use crate::feed::{self, store::FullState};
-use crate::patch::present;
+use crate::accounts::{self, key_rights};
+use crate::runtime::app::App;
+use crate::runtime::audit;
+use crate::runtime::client::Client;
+use crate::runtime::fault::Result;
+use crate::runtime::feed::{self, FullState};
+use crate::runtime::input::{self, PageQuery, present};
 
 /// The companies that the caller may read; `None`: all. The staff of a region work for all companies, and those of a cinema
 /// for its company.
@@ -38,16 +37,6 @@ fn readable(app: &App, caller: &Authorized) -> Option<Vec<CompanyId>> {
     )
 }
 
-#[derive(Debug, Deserialize, utoipa::IntoParams)]
-#[serde(deny_unknown_fields)]
-#[into_params(parameter_in = Query)]
-pub struct PageQuery {
-    #[param(minimum = 1, maximum = 200)]
-    pub limit: Option<u32>,
-    /// The `next_cursor` of the page before.
-    pub cursor: Option<String>,
-}
-
 /// List companies. The staff of a company or a cinema get only their own.
 #[utoipa::path(get, path = "/v1/companies", tag = "accounts", operation_id = "list_companies", params(PageQuery),
     responses((status = 200, description = "The companies, in the order of their ids", body = Page<Company>)))]
@@ -56,8 +45,7 @@ pub async fn list(
     authorized: Authorized,
     Query(query): Query<PageQuery>,
 ) -> Result<Json<Page<Company>>> {
-    let paging = Paging { limit: query.limit, cursor: query.cursor };
-    let (limit, after) = (paging.limit()?, parse_cursor(&paging)?);
+    let (limit, after) = input::page(query.limit, query.cursor)?;
     let only = readable(&app, &authorized);
     let companies = store::list(&app.db().await?, only.as_deref(), after, limit + 1).await?;
     Ok(Json(Page::of(companies, limit, |company| company.id.to_string())))
@@ -108,8 +96,7 @@ pub struct NewCompany {
     responses(
         (status = 201, description = "The company", body = Company,
             headers(("ETag" = String, description = "For `If-Match`"))),
-        (status = 409, description = "`too-many-companies`", body = ProblemDetails,
-            content_type = "application/problem+json")))]
+        (status = 409, description = "`too-many-companies`")))]
 pub async fn create(
     State(app): State<App>,
     authorized: Authorized,
@@ -121,25 +108,18 @@ pub async fn create(
         Facts { name, legal_name, address, tax_number, contact_email, requires_second_factor }.normalized();
     reject_invalid_fields(facts.errors())?;
     let mut db = app.db().await?;
-    let tx = db.transaction().await?;
-    feed::store::lock(&tx).await?;
+    let tx = feed::begin(&mut db).await?;
     if !store::has_room(&tx).await? {
         return Err(Problem::conflict("too-many-companies", "the platform has room for no more").into());
     }
     let company = store::put(&tx, CompanyId::new(), &facts).await?;
-    let (_, position) = feed::store::bump_version(&tx, FullState::Companies).await?;
-    let entry = audit::Entry {
-        actor: authorized.user(),
-        action: "company.create",
-        target: company.id.to_string(),
-        before: None,
-        after: Some(facts.for_audit(&Facts::default())),
-        address: &client.address,
-    };
+    let (_, position) = feed::bump_version(&tx, FullState::Companies).await?;
+    let entry = client
+        .audit_entry(authorized.user(), "company.create", company.id)
+        .after(facts.for_audit(&Facts::default()));
     audit::write_for(&tx, company.id, entry).await?;
     tx.commit().await?;
-    drop(db);
-    app.feed.publish(position).await;
+    app.feed.release_and_publish(db, position).await;
     let mut response = with_etag(StatusCode::CREATED, company.version, &company);
     let location =
         HeaderValue::try_from(format!("/v1/companies/{}", company.id)).map_err(Problem::internal)?;
@@ -196,10 +176,8 @@ impl ChangeCompany {
     responses(
         (status = 200, description = "The company as it is now", body = Company,
             headers(("ETag" = String, description = "For `If-Match`"))),
-        (status = 409, description = "`no-second-factor`: requiring one would suspend the caller's own roles",
-            body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 412, description = "`precondition-failed`", body = ProblemDetails,
-            content_type = "application/problem+json")))]
+        (status = 409, description = "`no-second-factor`: requiring one would suspend the caller's own roles"),
+        (status = 412, description = "`precondition-failed`")))]
 pub async fn update(
     State(app): State<App>,
     authorized: Authorized,
@@ -210,8 +188,7 @@ pub async fn update(
 ) -> Result<Response> {
     let caller = authorized.actor()?.user();
     let mut db = app.db().await?;
-    let tx = db.transaction().await?;
-    feed::store::lock(&tx).await?;
+    let tx = feed::begin(&mut db).await?;
     let before = store::find(&tx, id).await?.ok_or_else(|| Problem::not_found("company"))?;
     let facts = change.applied_to(before.facts.clone());
     reject_invalid_fields(facts.errors())?;
@@ -227,20 +204,15 @@ pub async fn update(
                 "set up a second factor yourself first, or you would lose your rights in this company";
             return Err(Problem::conflict("no-second-factor", detail).into());
         }
-        grants::revoke_tokens(&app, &tx, &affected).await?;
+        key_rights::revoke_tokens(&app, &tx, &affected).await?;
     }
-    let (_, position) = feed::store::bump_version(&tx, FullState::Companies).await?;
-    let entry = audit::Entry {
-        actor: Some(caller),
-        action: "company.update",
-        target: id.to_string(),
-        before: Some(before.facts.for_audit(&facts)),
-        after: Some(facts.for_audit(&before.facts)),
-        address: &client.address,
-    };
+    let (_, position) = feed::bump_version(&tx, FullState::Companies).await?;
+    let entry = client
+        .audit_entry(Some(caller), "company.update", id)
+        .before(before.facts.for_audit(&facts))
+        .after(facts.for_audit(&before.facts));
     audit::write_for(&tx, id, entry).await?;
     tx.commit().await?;
-    drop(db);
-    app.feed.publish(position).await;
+    app.feed.release_and_publish(db, position).await;
     Ok(with_etag(StatusCode::OK, after.version, &after))
 }

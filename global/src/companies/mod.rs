@@ -1,26 +1,20 @@
-//! The companies that own cinemas, and their teams. Which cinemas a company has is known only to regions.
+//! The companies that own cinemas, and their shops. Which cinemas a company has is known only to regions.
 //!
 //! Invariant: no company is ever deleted, and every change raises the version of the set that the feed sends.
 
-pub mod alerts;
 pub mod cinemas;
 pub mod handlers;
-pub mod invitations;
-pub mod membership;
-pub mod ownership;
 pub mod problems;
-pub mod regions;
 pub mod shop;
 pub mod store;
 pub mod subscribers;
-pub mod team;
 
 use common::{CompanyId, FieldError, text};
 use jiff::Timestamp;
 use serde::Serialize;
 
 /// With the limits of [`Facts`], all companies fit into one message of the feed.
-const MAX_COMPANIES: i64 = 1_000;
+pub const MAX_COMPANIES: i64 = 1_000;
 
 /// A company that runs cinemas.
 #[derive(Debug, Serialize, utoipa::ToSchema)]
@@ -61,7 +55,7 @@ impl Facts {
         }
     }
 
-    fn errors(&self) -> Vec<FieldError> {
+    pub fn errors(&self) -> Vec<FieldError> {
         let lines = [
             ("name", Some(&self.name), 100),
             ("legal_name", self.legal_name.as_ref(), 200),
@@ -81,7 +75,7 @@ impl Facts {
 
     /// The audit log has no personal data, and a sole trader's legal data are such. So it gets only the names of those
     /// that differ from `before`.
-    fn for_audit(&self, before: &Self) -> serde_json::Value {
+    pub fn for_audit(&self, before: &Self) -> serde_json::Value {
         let fields = [
             ("name", self.name != before.name),
             ("legal_name", self.legal_name != before.legal_name),

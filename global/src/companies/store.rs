@@ -7,8 +7,8 @@ use tokio_postgres::Row;
 use uuid::Uuid;
 
 use super::{Company, Facts, MAX_COMPANIES};
-use crate::db;
-use crate::fault::Result;
+use crate::runtime::db;
+use crate::runtime::fault::Result;
 
 const COLUMNS: &str =
     "id, name, legal_name, address, tax_number, contact_email, requires_second_factor, created_at, version";

@@ -16,11 +16,11 @@ use serde_json::json;
 use uuid::Uuid;
 
 use super::store;
-use crate::app::App;
-use crate::audit::{self, parse_cursor};
-use crate::client::Client;
-use crate::db;
-use crate::fault::Result;
+use crate::runtime::app::App;
+use crate::runtime::client::Client;
+use crate::runtime::fault::Result;
+use crate::runtime::input::parse_cursor;
+use crate::runtime::{audit, db};
 
 /// Rows of a file that are in memory at once. A slow download holds no database connection between two parts.
 const PART_ROWS: i64 = 1_000;
@@ -136,14 +136,9 @@ pub async fn export(
     let mut db = app.db().await?;
     let tx = db.transaction().await?;
     store::find(&tx, company).await?.ok_or_else(|| Problem::not_found("company"))?;
-    let entry = audit::Entry {
-        actor: authorized.user(),
-        action: "consent.export",
-        target: company.to_string(),
-        before: None,
-        after: Some(json!({ "format": format, "confirmed": query.confirmed })),
-        address: &client.address,
-    };
+    let entry = client
+        .audit_entry(authorized.user(), "consent.export", company)
+        .after(json!({ "format": format, "confirmed": query.confirmed }));
     audit::write_for(&tx, company, entry).await?;
     tx.commit().await?;
     drop(db);

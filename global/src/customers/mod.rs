@@ -5,8 +5,7 @@
 //! a search is logged. The exceptions are staff with a PIN (`cashiers`), and a keyed digest for the limits on unpaid
 //! seats, which a region deletes with the account.
 
-pub mod cashiers;
-pub mod correction;
+mod cashiers;
 mod store;
 
 use std::time::Duration;
@@ -19,14 +18,14 @@ use common::proto::feed::{
 };
 use common::search_terms::MAX_LOOKED_UP;
 use common::tasks::Task;
-use common::tls::{Tls, names};
 use tokio_util::sync::CancellationToken;
 use tonic::{Request, Response, Status};
 
-use crate::app::App;
-use crate::audit::creators;
-use crate::fault::Fault;
+use crate::accounts::creators;
+use crate::runtime::app::App;
+use crate::runtime::grpc::{self, Server};
 
+const DATA: &str = "the data of customers";
 const MAX_DESCRIBED: usize = 2_000;
 /// Searches read the accounts without terms one by one, so there should be few.
 const INDEX_PERIOD: Duration = Duration::from_secs(5);
@@ -41,33 +40,15 @@ pub async fn index(app: App, stop: CancellationToken) {
     Task::every("customer_terms", INDEX_PERIOD).run(stop, pass).await;
 }
 
-pub struct Server {
-    pub app: App,
-    pub tls: Tls,
-}
-
 impl Server {
     fn asked_for(&self, request: Request<DescribeCustomersRequest>) -> Result<Vec<UserId>, Status> {
-        self.require_regional(&request)?;
+        grpc::require_regional(&self.tls, &request, DATA)?;
         let ids = request.into_inner().user_ids;
         if ids.len() > MAX_DESCRIBED {
             return Err(Status::invalid_argument(format!("send at most {MAX_DESCRIBED} ids")));
         }
         Ok(ids.iter().filter_map(|id| id.parse().ok()).collect())
     }
-
-    fn require_regional<T>(&self, request: &Request<T>) -> Result<(), Status> {
-        if self.tls.caller(request).is(names::REGIONAL) {
-            return Ok(());
-        }
-        let address = common::tls::address(request);
-        tracing::warn!(?address, "refused the data of customers to a caller that is no regional process");
-        Err(Status::permission_denied("only regional processes receive the data of customers"))
-    }
-}
-
-fn unavailable(fault: Fault) -> Status {
-    Status::unavailable(fault.into_problem().detail)
 }
 
 #[tonic::async_trait]
@@ -77,15 +58,15 @@ impl Customers for Server {
         request: Request<DescribeCustomersRequest>,
     ) -> Result<Response<DescribedCustomers>, Status> {
         let users = self.asked_for(request)?;
-        let db = self.app.db().await.map_err(unavailable)?;
-        Ok(Response::new(store::describe(&db, &users).await.map_err(unavailable)?))
+        let db = self.app.db().await?;
+        Ok(Response::new(store::describe(&db, &users).await?))
     }
 
     async fn cashiers(
         &self,
         request: Request<DescribeCustomersRequest>,
     ) -> Result<Response<DescribedCashiers>, Status> {
-        let cashiers = cashiers::describe(&self.app, &self.asked_for(request)?).await.map_err(unavailable)?;
+        let cashiers = cashiers::describe(&self.app, &self.asked_for(request)?).await?;
         Ok(Response::new(DescribedCashiers { cashiers }))
     }
 
@@ -93,23 +74,23 @@ impl Customers for Server {
         &self,
         request: Request<DescribedCreators>,
     ) -> Result<Response<DescribedCreators>, Status> {
-        self.require_regional(&request)?;
+        grpc::require_regional(&self.tls, &request, DATA)?;
         let asked = request.into_inner().creators;
         if asked.len() > MAX_DESCRIBED {
             return Err(Status::invalid_argument(format!("send at most {MAX_DESCRIBED} ids")));
         }
-        let db = self.app.db().await.map_err(unavailable)?;
-        let creators = creators::complete(&db, asked).await.map_err(unavailable)?;
+        let db = self.app.db().await?;
+        let creators = creators::complete(&db, asked).await?;
         Ok(Response::new(DescribedCreators { creators }))
     }
 
     async fn find(&self, request: Request<FindCustomersRequest>) -> Result<Response<FoundCustomers>, Status> {
-        self.require_regional(&request)?;
+        grpc::require_regional(&self.tls, &request, DATA)?;
         let terms = request.into_inner().terms;
         if !(1..=MAX_LOOKED_UP).contains(&terms.len()) {
             return Err(Status::invalid_argument(format!("send 1 to {MAX_LOOKED_UP} terms")));
         }
-        let mut db = self.app.db().await.map_err(unavailable)?;
-        Ok(Response::new(store::find(&mut db, &terms).await.map_err(unavailable)?))
+        let mut db = self.app.db().await?;
+        Ok(Response::new(store::find(&mut db, &terms).await?))
     }
 }

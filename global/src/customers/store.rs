@@ -7,8 +7,8 @@ use deadpool_postgres::{GenericClient, Object};
 use tokio_postgres::Row;
 use uuid::Uuid;
 
-use crate::db;
-use crate::fault::Result;
+use crate::runtime::db;
+use crate::runtime::fault::Result;
 
 const MAX_FOUND: u16 = 5_000;
 /// How many accounts whose terms are not computed yet a search reads.

@@ -15,8 +15,8 @@ use tokio_postgres::IsolationLevel;
 use super::cursor::Cursor;
 use super::reach;
 use super::store::{self, ListedEvent};
-use crate::app::App;
-use crate::fault::Result;
+use crate::runtime::app::App;
+use crate::runtime::fault::Result;
 
 #[derive(Debug, Deserialize, utoipa::IntoParams)]
 #[serde(deny_unknown_fields)]
@@ -54,8 +54,7 @@ pub struct EventPage {
 #[utoipa::path(get, path = "/v1/events", tag = "events", operation_id = "list_events", params(EventQuery),
     responses(
         (status = 200, description = "A page of events", body = EventPage),
-        (status = 410, description = "`cursor-expired`: the list cannot continue at this cursor",
-            body = common::problem::ProblemDetails, content_type = "application/problem+json"),
+        (status = 410, description = "`cursor-expired`: the list cannot continue at this cursor"),
     ))]
 pub async fn list(
     State(app): State<App>,

@@ -6,7 +6,7 @@
 mod cursor;
 pub mod list;
 mod reach;
-pub mod regions;
+mod regions;
 mod store;
 
 use common::ProblemCode;

@@ -3,7 +3,6 @@
 use common::events::{MAX_AGE, MOST_PER_CALL};
 use common::proto::events::events_server::Events;
 use common::proto::events::{Event, StoreReply, StoreRequest};
-use common::tls::Tls;
 use common::{CinemaId, CompanyId, EventId};
 use deadpool_postgres::Pool;
 use jiff::Timestamp;
@@ -13,22 +12,15 @@ use uuid::Uuid;
 
 use super::cursor::Cursor;
 use super::store::{self, ListedEvent};
-use crate::{caller_region, fault};
+use crate::runtime::fault;
+use crate::runtime::grpc::Server;
 
 const MAX_TYPE_BYTES: usize = 64;
-
-pub struct Server {
-    pub pool: Pool,
-    /// Identifies the calling region by its certificate.
-    pub tls: Tls,
-}
 
 #[tonic::async_trait]
 impl Events for Server {
     async fn store(&self, request: Request<StoreRequest>) -> Result<Response<StoreReply>, Status> {
-        let caller = self.tls.caller(&request);
-        let StoreRequest { region, receipt, events } = request.into_inner();
-        caller_region::authenticate(&caller, &region)?;
+        let StoreRequest { receipt, events, .. } = self.authenticate(request, |request| &request.region)?;
         if events.len() > MOST_PER_CALL {
             return Err(Status::invalid_argument("too many events in one request"));
         }
@@ -37,8 +29,7 @@ impl Events for Server {
         let mut events = events.ok_or_else(|| Status::invalid_argument("an event is invalid"))?;
         let oldest = common::clock::now() - MAX_AGE;
         events.retain(|event| event.timestamp >= oldest);
-        let reply = write(&self.pool, Cursor::parse(&receipt), events).await;
-        reply.map(Response::new).map_err(|fault| Status::unavailable(fault.into_problem().detail))
+        Ok(Response::new(write(&self.app.pool, Cursor::parse(&receipt), events).await?))
     }
 }
 

@@ -12,8 +12,8 @@ use uuid::Uuid;
 
 use super::cursor::Cursor;
 use super::reach::Reach;
-use crate::db;
-use crate::fault::Result;
+use crate::runtime::db;
+use crate::runtime::fault::Result;
 
 const WRITER_LOCK: i64 = 0x6d61_7271_6576_6e74;
 /// The most rows that one statement examines or deletes.
@@ -60,7 +60,7 @@ pub async fn append(db: &Transaction<'_>, mut events: Vec<ListedEvent>) -> Resul
                          id, company_id, cinema_id, type, body
                     FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::text[], $5::text[])
                     WITH ORDINALITY AS b (id, company_id, cinema_id, type, body, n)";
-    db::run(db, insert, &[&ids, &companies, &cinemas, &kinds, &bodies]).await.map(drop)
+    db::execute(db, insert, &[&ids, &companies, &cinemas, &kinds, &bodies]).await
 }
 
 /// The position and the cursor of the last event up to `position`.

@@ -9,9 +9,10 @@ use deadpool_postgres::{GenericClient, Pool};
 use jiff::Timestamp;
 use tokio_postgres::IsolationLevel;
 
-use super::store::{FullState, continue_after, head, version};
-use crate::fault::Result;
-use crate::{companies, db, keys, movies, person_keys, policy};
+use crate::runtime::fault::Result;
+use crate::runtime::feed::{FullState, continue_after, head, version};
+use crate::runtime::{db, keys, person_keys};
+use crate::{companies, movies, policy};
 
 /// With its logo and texts, a shop can have almost a megabyte.
 const SHOPS_IN_BATCH: i64 = 16;

@@ -5,17 +5,21 @@ use std::pin::Pin;
 use common::feed::Wanted;
 use common::proto::feed::feed_server::Feed as FeedService;
 use common::proto::feed::{FollowRequest, GetMovieRequest, GetPersonKeysRequest, Movie, PersonKeys, Update};
-use common::tls::{Tls, names};
+use common::tls::Tls;
 use common::{MovieId, UserId};
 use tokio::sync::mpsc;
-use tokio_stream::{Stream, StreamExt, wrappers::ReceiverStream};
+use tokio_stream::wrappers::ReceiverStream;
+use tokio_stream::{Stream, StreamExt};
 use tokio_util::sync::CancellationToken;
 use tonic::{Request, Response, Status};
 
 use super::Feed;
-use crate::metrics::METRICS;
-use crate::{movies, person_keys};
+use crate::movies;
+use crate::runtime::fault::Fault;
+use crate::runtime::metrics::METRICS;
+use crate::runtime::{grpc, person_keys};
 
+const KEYS: &str = "the keys of personal data";
 /// Small enough to bound the memory of a slow follower, large enough that a fast one does not wait.
 const BUFFERED: usize = 64;
 
@@ -25,25 +29,13 @@ pub struct Server {
     pub stop: CancellationToken,
 }
 
-impl Server {
-    /// Only regional processes store personal data, so only they receive its keys.
-    fn require_regional<T>(&self, request: &Request<T>) -> Result<(), Status> {
-        if self.tls.caller(request).is(names::REGIONAL) {
-            return Ok(());
-        }
-        let address = common::tls::address(request);
-        tracing::warn!(?address, "refused the keys of personal data to a caller that is no regional process");
-        Err(Status::permission_denied("only regional processes receive the keys of personal data"))
-    }
-}
-
 #[tonic::async_trait]
 impl FeedService for Server {
     type FollowStream = Pin<Box<dyn Stream<Item = Result<Update, Status>> + Send>>;
 
     async fn follow(&self, request: Request<FollowRequest>) -> Result<Response<Self::FollowStream>, Status> {
         if request.get_ref().month_keys {
-            self.require_regional(&request)?;
+            grpc::require_regional(&self.tls, &request, KEYS)?;
         }
         let FollowRequest { follower, after, movies, month_keys, companies } = request.into_inner();
         let wanted = Wanted { movies, companies, month_keys };
@@ -57,7 +49,7 @@ impl FeedService for Server {
             METRICS.feed_followers.dec();
             if let Err(fault) = ended {
                 // The follower reconnects by itself; the status reports that the stream failed.
-                let _ = faults_in.try_send(Status::unavailable(fault.into_problem().detail));
+                let _ = faults_in.try_send(Status::from(fault));
             }
             tracing::info!(follower, "a follower's feed stream ended");
         });
@@ -69,9 +61,8 @@ impl FeedService for Server {
     async fn get_movie(&self, request: Request<GetMovieRequest>) -> Result<Response<Movie>, Status> {
         let id: MovieId =
             request.into_inner().movie_id.parse().map_err(|_| Status::not_found("not a movie id"))?;
-        let unavailable = |fault: crate::fault::Fault| Status::unavailable(fault.into_problem().detail);
-        let client = self.feed.0.pool.get().await.map_err(|e| unavailable(e.into()))?;
-        match movies::store::find_for_feed(&client, id).await.map_err(unavailable)? {
+        let client = self.feed.pool.get().await.map_err(Fault::from)?;
+        match movies::store::find_for_feed(&client, id).await? {
             Some(movie) => Ok(Response::new(movie)),
             None => Err(Status::not_found("there is no such movie")),
         }
@@ -81,13 +72,11 @@ impl FeedService for Server {
         &self,
         request: Request<GetPersonKeysRequest>,
     ) -> Result<Response<PersonKeys>, Status> {
-        self.require_regional(&request)?;
+        grpc::require_regional(&self.tls, &request, KEYS)?;
         let users: Vec<UserId> =
             request.into_inner().user_ids.iter().filter_map(|id| id.parse().ok()).collect();
-        let unavailable = |fault: crate::fault::Fault| Status::unavailable(fault.into_problem().detail);
-        let client = self.feed.0.pool.get().await.map_err(|e| unavailable(e.into()))?;
-        let keys =
-            person_keys::for_users(&client, &self.feed.0.sealing, &users).await.map_err(unavailable)?;
+        let client = self.feed.pool.get().await.map_err(Fault::from)?;
+        let keys = person_keys::for_users(&client, &self.feed.app.sealing, &users).await?;
         Ok(Response::new(keys))
     }
 }

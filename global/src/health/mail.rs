@@ -5,9 +5,9 @@ use jiff::Timestamp;
 use locales::Locale;
 
 use super::HealthCheck;
-use crate::MailConfig;
-use crate::mail::texts::Text;
-use crate::mail::transport::Transport;
+use crate::outbox::texts::Text;
+use crate::transport::mail::{Transport, send_letter};
+use crate::transport::mail_config::MailConfig;
 
 #[derive(Clone)]
 pub struct Admin {
@@ -50,5 +50,5 @@ pub async fn alert(
         ("link", &link),
     ];
     let mail = Text::new(locale, "health_alert", &values);
-    crate::send_letter(config, &to.email, &mail.subject, &mail.body).await
+    send_letter(config, &to.email, &mail.subject, &mail.body).await
 }

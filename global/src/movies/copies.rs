@@ -13,13 +13,13 @@ use tonic::Status;
 use super::owners::MAX_OWN_FILMS;
 use super::rules::{Facts, natural_key};
 use super::store;
-use crate::app::App;
-use crate::fault::Result;
-use crate::{audit, feed};
+use crate::runtime::app::App;
+use crate::runtime::fault::Result;
+use crate::runtime::{audit, feed};
 
 const MAX_FILMS: usize = 100;
 
-pub async fn answer(app: &App, request: &CopyFilmsRequest) -> std::result::Result<CopiedFilms, Status> {
+pub async fn answer(app: &App, request: &CopyFilmsRequest) -> Result<CopiedFilms, Status> {
     let films: Option<Vec<MovieId>> = request.movie_ids.iter().map(|id| id.parse().ok()).collect();
     let (Ok(company), Some(films)) = (request.company_id.parse(), films.filter(|all| all.len() <= MAX_FILMS))
     else {
@@ -28,15 +28,14 @@ pub async fn answer(app: &App, request: &CopyFilmsRequest) -> std::result::Resul
     match copy_all(app, company, films).await {
         Ok(Some(copies)) => Ok(CopiedFilms { movie_ids: copies.iter().map(MovieId::to_string).collect() }),
         Ok(None) => Err(Status::resource_exhausted("the company has no room for more films")),
-        Err(fault) => Err(Status::unavailable(fault.into_problem().detail)),
+        Err(fault) => Err(Status::from(fault)),
     }
 }
 
 /// `None` if the company would have too many films.
 async fn copy_all(app: &App, company: CompanyId, mut films: Vec<MovieId>) -> Result<Option<Vec<MovieId>>> {
     let mut db = app.db().await?;
-    let tx = db.transaction().await?;
-    feed::store::lock(&tx).await?;
+    let tx = feed::begin(&mut db).await?;
     let mut last_position = None;
     for id in &mut films {
         let original = store::find_for_update(&tx, *id).await?;
@@ -60,18 +59,15 @@ async fn copy_all(app: &App, company: CompanyId, mut films: Vec<MovieId>) -> Res
         return Ok(None);
     }
     tx.commit().await?;
-    drop(db);
-    app.feed.publish(position).await;
+    app.feed.release_and_publish(db, position).await;
     Ok(Some(films))
 }
 
 /// Returns the film's position in the feed.
 async fn insert(db: &impl GenericClient, company: CompanyId, copy: &Movie) -> Result<i64> {
-    let position = feed::store::allocate_positions(db, 1).await?;
+    let position = feed::allocate_positions(db, 1).await?;
     store::insert(db, std::slice::from_ref(copy), position).await?;
-    let (target, after) = (copy.id.to_string(), Some(json!(copy)));
-    let entry =
-        audit::Entry { actor: None, action: "movie.create", target, before: None, after, address: "" };
+    let entry = audit::Entry::by_system("movie.create", copy.id).after(json!(copy));
     audit::write_for(db, company, entry).await?;
     Ok(position)
 }

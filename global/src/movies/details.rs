@@ -4,10 +4,8 @@ use common::FieldError;
 use common::catalogue::{AgeRating, Details, ExternalIds, Localized};
 use common::text::{clean, has_control, is_within};
 
-use super::rules::{is_synopsis, normalize};
+use super::text::{is_synopsis, normalize};
 
-/// The platform version from which regions keep details and companies of films.
-pub const VERSION: u32 = 3;
 const MAX_LOCALIZED: usize = 50;
 const MAX_AGE: u8 = 21;
 

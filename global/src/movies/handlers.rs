@@ -5,22 +5,21 @@ use axum::response::Response;
 use common::authz::Authorized;
 use common::catalogue::{Details, ExternalIds, Localized, Movie};
 use common::http::{Conditions, Json, Path, reject_invalid_fields, with_etag};
-use common::problem::ProblemDetails;
 use common::{CompanyId, MovieId, Problem};
 use http::{HeaderValue, StatusCode, header};
 use jiff::civil::Date;
 use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::owners::{self, MAX_OWN_FILMS};
 use super::rules::Facts;
-use super::{details, store};
-use crate::app::App;
-use crate::audit;
-use crate::client::Client;
-use crate::fault::Result;
-use crate::patch::present;
-use crate::{feed, platform_version};
+use super::store;
+use crate::legacy::since;
+use crate::runtime::app::App;
+use crate::runtime::client::Client;
+use crate::runtime::fault::Result;
+use crate::runtime::input::present;
+use crate::runtime::{audit, feed, platform_version};
 
 /// Absent and `null` fields are unknown.
 #[derive(Deserialize, utoipa::ToSchema)]
@@ -66,11 +65,6 @@ pub(super) fn unless_duplicate(written: Result<()>) -> Result<()> {
     })
 }
 
-/// A film as the audit log records it.
-fn audit_value(movie: &Movie) -> Option<Value> {
-    Some(json!(movie))
-}
-
 /// Add a film to the catalogue.
 ///
 /// `movie:write` allows any film. Whoever plans shows for a company adds, changes and deletes that company's own films.
@@ -78,8 +72,7 @@ fn audit_value(movie: &Movie) -> Option<Value> {
     responses(
         (status = 201, description = "The film", body = Movie,
             headers(("ETag" = String, description = "For `If-Match`"))),
-        (status = 409, description = "`movie-exists`: its owner has a film with this title and release date; `too-many-films`; `upgrade-not-finished`",
-            body = ProblemDetails, content_type = "application/problem+json")))]
+        (status = 409, description = "`movie-exists`: its owner has a film with this title and release date; `too-many-films`; `upgrade-not-finished`")))]
 pub async fn create(
     State(app): State<App>,
     authorized: Authorized,
@@ -108,8 +101,7 @@ pub async fn create(
     let movie = store::new_movie(facts, owner);
 
     let mut db = app.db().await?;
-    let tx = db.transaction().await?;
-    feed::store::lock(&tx).await?;
+    let tx = feed::begin(&mut db).await?;
     if let Some(company) = owner {
         owners::require_company(&tx, company).await?;
         if store::count_of(&tx, company).await? >= MAX_OWN_FILMS {
@@ -117,23 +109,16 @@ pub async fn create(
             return Err(Problem::conflict("too-many-films", detail).into());
         }
     } else if movie.details != Details::default() {
-        platform_version::require(&tx, details::VERSION).await?;
+        platform_version::require(&tx, since::FILM_DETAILS).await?;
     }
-    let position = feed::store::allocate_positions(&tx, 1).await?;
+    let position = feed::allocate_positions(&tx, 1).await?;
     let movies = std::slice::from_ref(&movie);
     unless_duplicate(store::insert(&tx, movies, position).await)?;
-    let entry = audit::Entry {
-        actor: Some(authorized.actor()?.user()),
-        action: "movie.create",
-        target: movie.id.to_string(),
-        before: None,
-        after: audit_value(&movie),
-        address: &client.address,
-    };
-    owners::audit(&tx, owner, entry).await?;
+    let entry =
+        client.audit_entry(Some(authorized.actor()?.user()), "movie.create", movie.id).after(json!(movie));
+    audit::write_for(&tx, owner, entry).await?;
     tx.commit().await?;
-    drop(db);
-    app.feed.publish(position).await;
+    app.feed.release_and_publish(db, position).await;
     let mut response = with_etag(StatusCode::CREATED, movie.version, &movie);
     let location = HeaderValue::try_from(format!("/v1/movies/{}", movie.id)).map_err(Problem::internal)?;
     response.headers_mut().insert(header::LOCATION, location);
@@ -215,10 +200,8 @@ impl ChangeMovie {
     responses(
         (status = 200, description = "The film as it is now", body = Movie,
             headers(("ETag" = String, description = "For `If-Match`"))),
-        (status = 409, description = "`movie-exists`: its owner has another film with this title and release date; `upgrade-not-finished`",
-            body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 412, description = "`precondition-failed`", body = ProblemDetails,
-            content_type = "application/problem+json")))]
+        (status = 409, description = "`movie-exists`: its owner has another film with this title and release date; `upgrade-not-finished`"),
+        (status = 412, description = "`precondition-failed`")))]
 pub async fn update(
     State(app): State<App>,
     authorized: Authorized,
@@ -228,8 +211,7 @@ pub async fn update(
     Json(change): Json<ChangeMovie>,
 ) -> Result<Response> {
     let mut db = app.db().await?;
-    let tx = db.transaction().await?;
-    feed::store::lock(&tx).await?;
+    let tx = feed::begin(&mut db).await?;
     let before = store::find_for_update(&tx, id).await?.ok_or_else(|| Problem::not_found("movie"))?;
     owners::require(&app, &authorized, before.company_id)?;
     let facts = change.applied_to(&before);
@@ -239,24 +221,19 @@ pub async fn update(
         return Ok(with_etag(StatusCode::OK, before.version, &before));
     }
     if facts.details != before.details {
-        platform_version::require(&tx, details::VERSION).await?;
+        platform_version::require(&tx, since::FILM_DETAILS).await?;
     }
     let after = store::changed_movie(&before, facts);
-    let position = feed::store::allocate_positions(&tx, 1).await?;
+    let position = feed::allocate_positions(&tx, 1).await?;
     let movies = std::slice::from_ref(&after);
     unless_duplicate(store::update(&tx, movies, position).await)?;
-    let entry = audit::Entry {
-        actor: Some(authorized.actor()?.user()),
-        action: "movie.update",
-        target: id.to_string(),
-        before: audit_value(&before),
-        after: audit_value(&after),
-        address: &client.address,
-    };
-    owners::audit(&tx, before.company_id, entry).await?;
+    let entry = client
+        .audit_entry(Some(authorized.actor()?.user()), "movie.update", id)
+        .before(json!(before))
+        .after(json!(after));
+    audit::write_for(&tx, before.company_id, entry).await?;
     tx.commit().await?;
-    drop(db);
-    app.feed.publish(position).await;
+    app.feed.release_and_publish(db, position).await;
     Ok(with_etag(StatusCode::OK, after.version, &after))
 }
 
@@ -267,8 +244,7 @@ pub async fn update(
         ("If-Match" = Option<String>, Header, description = "Only if the film is still at this `ETag`")),
     responses(
         (status = 204, description = "The film was deleted"),
-        (status = 412, description = "`precondition-failed`", body = ProblemDetails,
-            content_type = "application/problem+json")))]
+        (status = 412, description = "`precondition-failed`")))]
 pub async fn delete(
     State(app): State<App>,
     authorized: Authorized,
@@ -277,24 +253,16 @@ pub async fn delete(
     Path(id): Path<MovieId>,
 ) -> Result<StatusCode> {
     let mut db = app.db().await?;
-    let tx = db.transaction().await?;
-    feed::store::lock(&tx).await?;
+    let tx = feed::begin(&mut db).await?;
     let before = store::find_for_update(&tx, id).await?.ok_or_else(|| Problem::not_found("movie"))?;
     owners::require(&app, &authorized, before.company_id)?;
     conditions.require_version(before.version)?;
-    let position = feed::store::allocate_positions(&tx, 1).await?;
+    let position = feed::allocate_positions(&tx, 1).await?;
     store::delete(&tx, id, position).await?;
-    let entry = audit::Entry {
-        actor: Some(authorized.actor()?.user()),
-        action: "movie.delete",
-        target: id.to_string(),
-        before: audit_value(&before),
-        after: None,
-        address: &client.address,
-    };
-    owners::audit(&tx, before.company_id, entry).await?;
+    let entry =
+        client.audit_entry(Some(authorized.actor()?.user()), "movie.delete", id).before(json!(before));
+    audit::write_for(&tx, before.company_id, entry).await?;
     tx.commit().await?;
-    drop(db);
-    app.feed.publish(position).await;
+    app.feed.release_and_publish(db, position).await;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -11,7 +11,6 @@ use capped::Turns;
 use common::authz::Authorized;
 use common::catalogue::Localized;
 use common::http::{Json, Query, read_body};
-use common::problem::ProblemDetails;
 use common::{CompanyId, Problem};
 use http::{HeaderMap, StatusCode, header};
 use serde::Deserialize;
@@ -21,10 +20,11 @@ use tokio::sync::mpsc;
 use super::import_run::{Chunk, Run};
 use super::parse::List;
 use super::{details, owners};
-use crate::app::App;
-use crate::client::Client;
-use crate::fault::{Fault, Result};
-use crate::platform_version;
+use crate::legacy::since;
+use crate::runtime::app::App;
+use crate::runtime::client::Client;
+use crate::runtime::fault::{Fault, Result};
+use crate::runtime::platform_version;
 
 /// Enough for about 700,000 films.
 const MAX_IMPORT_BYTES: usize = 64 * 1024 * 1024;
@@ -67,7 +67,7 @@ async fn part_of_query<T: serde::de::DeserializeOwned>(query: &str, of_films: bo
 }
 
 /// The `charset` of the content type. The format follows from the file, since programs name it carelessly.
-fn charset(headers: &HeaderMap) -> std::result::Result<Option<String>, Problem> {
+fn charset(headers: &HeaderMap) -> Result<Option<String>, Problem> {
     const KINDS: [&str; 6] = ["csv", "separated-values", "ms-excel", "spreadsheet", "json", "octet-stream"];
     let content_type = headers.get(header::CONTENT_TYPE).and_then(|value| value.to_str().ok());
     let mut parts = content_type.unwrap_or_default().split(';').map(str::trim);
@@ -86,7 +86,7 @@ fn charset(headers: &HeaderMap) -> std::result::Result<Option<String>, Problem> 
 }
 
 impl FilmOptions {
-    fn place(self) -> std::result::Result<Localized, Problem> {
+    fn place(self) -> Result<Localized, Problem> {
         if !self.country.as_deref().is_none_or(details::is_country) {
             return Err(Problem::invalid("country", "must be two letters, such as DE"));
         }
@@ -113,10 +113,8 @@ impl FilmOptions {
         (String = "application/octet-stream", example = "Titel;Laufzeit\nDer letzte Zug;101\n"))),
     responses(
         (status = 200, description = "The result of each row", body = Report),
-        (status = 409, description = "`movie-exists`: two rows would make the same film; `upgrade-not-finished`",
-            body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 422, description = "`unknown-encoding`, `unreadable-file`; or no column has the titles",
-            body = ProblemDetails, content_type = "application/problem+json")))]
+        (status = 409, description = "`movie-exists`: two rows would make the same film; `upgrade-not-finished`"),
+        (status = 422, description = "`unknown-encoding`, `unreadable-file`; or no column has the titles")))]
 pub async fn import(
     State(app): State<App>,
     authorized: Authorized,
@@ -140,7 +138,7 @@ pub async fn import(
         if let Some(company) = owner {
             owners::require_company(&db, company).await?;
         }
-        match platform_version::require(&db, details::VERSION).await {
+        match platform_version::require(&db, since::FILM_DETAILS).await {
             Err(Fault::Problem(_)) => false,
             other => other.map(|()| true)?,
         }
@@ -171,7 +169,7 @@ pub async fn import(
         while films.peek().is_some() && sender.blocking_send(films.by_ref().take(CHUNK).collect()).is_ok() {}
     });
     while let Some(chunk) = chunks.recv().await {
-        run.apply(&app, actor, &client.address, chunk).await?;
+        run.apply(&app, actor, &client, chunk).await?;
     }
     parsing.await.map_err(Problem::internal)?;
     Ok(Json(run.report))

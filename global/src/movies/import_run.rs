@@ -10,15 +10,16 @@ use tables::{Outcome, Question, Refusal, Report, RowReport};
 
 use super::handlers::unless_duplicate;
 use super::matching::{self, Match, describe};
-use super::owners::{self, MAX_OWN_FILMS};
+use super::owners::MAX_OWN_FILMS;
 use super::parse::{Film, List};
 use super::rules::{Facts, natural_key, title_key};
 use super::store;
-use crate::app::App;
-use crate::fault::Result;
-use crate::{audit, feed};
+use crate::runtime::app::App;
+use crate::runtime::client::Client;
+use crate::runtime::fault::Result;
+use crate::runtime::{audit, feed};
 
-pub type Chunk = Vec<std::result::Result<Film, RowReport>>;
+pub type Chunk = Vec<Result<Film, RowReport>>;
 
 pub struct Run {
     pub list: Arc<List>,
@@ -89,7 +90,7 @@ const MAX_NAMESAKES: usize = 100;
 
 impl Run {
     #[allow(clippy::result_large_err, reason = "it is a line of the report, and no error that is passed up")]
-    pub async fn apply(&mut self, app: &App, actor: UserId, address: &str, chunk: Chunk) -> Result<()> {
+    pub async fn apply(&mut self, app: &App, actor: UserId, client: &Client, chunk: Chunk) -> Result<()> {
         if chunk.iter().all(|row| row.is_err()) {
             chunk.into_iter().filter_map(|row| row.err()).for_each(|row| self.report.add(row));
             return Ok(());
@@ -97,7 +98,7 @@ impl Run {
         let mut db = app.db().await?;
         let tx = db.transaction().await?;
         if !self.report.dry_run {
-            feed::store::lock(&tx).await?;
+            feed::lock(&tx).await?;
         }
         let mut wanted: Vec<&Facts> = chunk.iter().flatten().map(|film| &film.facts).collect();
         wanted.extend(chunk.iter().flatten().filter_map(|film| film.as_written.as_deref()));
@@ -107,8 +108,7 @@ impl Run {
         if let Some(company) = self.owner {
             writes.room = MAX_OWN_FILMS.saturating_sub(store::count_of(&tx, company).await? + self.unwritten);
         }
-        let line =
-            |row: &std::result::Result<Film, RowReport>| row.as_ref().map_or_else(|r| r.line, |f| f.line);
+        let line = |row: &Result<Film, RowReport>| row.as_ref().map_or_else(|r| r.line, |f| f.line);
         let lines = (chunk.first().map(line), chunk.last().map(line));
         for row in chunk {
             let row = row.and_then(|film| {
@@ -125,34 +125,23 @@ impl Run {
         }
         let mut position = 0;
         if !updated.is_empty() {
-            position = feed::store::allocate_positions(&tx, updated.len()).await?;
+            position = feed::allocate_positions(&tx, updated.len()).await?;
             unless_duplicate(store::update(&tx, &updated, position).await)?;
         }
         if !created.is_empty() {
-            position = feed::store::allocate_positions(&tx, created.len()).await?;
+            position = feed::allocate_positions(&tx, created.len()).await?;
             unless_duplicate(store::insert(&tx, &created, position).await)?;
         }
-        let entry = audit::Entry {
-            actor: Some(actor),
-            action: "movie.import",
-            target: "movies".into(),
-            before: None,
-            after: Some(json!({ "created": created.len(), "updated": updated.len(), "lines": lines })),
-            address,
-        };
-        owners::audit(&tx, self.owner, entry).await?;
+        let counts = json!({ "created": created.len(), "updated": updated.len(), "lines": lines });
+        let entry = client.audit_entry(Some(actor), "movie.import", "movies").after(counts);
+        audit::write_for(&tx, self.owner, entry).await?;
         tx.commit().await?;
-        drop(db);
-        app.feed.publish(position).await;
+        app.feed.release_and_publish(db, position).await;
         Ok(())
     }
 
     /// The stored film that the row means: one of the owner's, or else one of the shared catalogue.
-    fn meant<'a>(
-        &mut self,
-        film: &mut Film,
-        stored: &Stored<'a>,
-    ) -> std::result::Result<Option<&'a Movie>, Refusal> {
+    fn meant<'a>(&mut self, film: &mut Film, stored: &Stored<'a>) -> Result<Option<&'a Movie>, Refusal> {
         let mut namesake = None;
         for owner in self.owner.map(Some).into_iter().chain([None]) {
             let related = stored.related(&film.facts, owner);
@@ -199,7 +188,7 @@ impl Run {
         mut film: Film,
         stored: &Stored<'_>,
         writes: &mut Writes,
-    ) -> std::result::Result<RowReport, Refusal> {
+    ) -> Result<RowReport, Refusal> {
         // A film that is stored with the year in its title must not be created a second time.
         if let Some(written) = film.as_written.take()
             && [self.owner, None].into_iter().any(|owner| stored.has_title(&written.title, owner))
@@ -253,12 +242,7 @@ impl Run {
         Ok(row)
     }
 
-    fn create(
-        &self,
-        facts: Facts,
-        row: RowReport,
-        writes: &mut Writes,
-    ) -> std::result::Result<RowReport, Refusal> {
+    fn create(&self, facts: Facts, row: RowReport, writes: &mut Writes) -> Result<RowReport, Refusal> {
         let full = || {
             Refusal::new("too-many-films", format!("a company has at most {MAX_OWN_FILMS} films of its own"))
         };

@@ -11,5 +11,6 @@ mod parse;
 pub mod problems;
 mod ratings;
 mod release;
-pub mod rules;
+mod rules;
 pub mod store;
+mod text;

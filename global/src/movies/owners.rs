@@ -4,10 +4,11 @@ use common::authz::Authorized;
 use common::{CompanyId, Problem};
 use deadpool_postgres::GenericClient;
 
-use super::details::VERSION;
-use crate::app::App;
-use crate::fault::Result;
-use crate::{audit, companies, platform_version};
+use crate::companies;
+use crate::legacy::since;
+use crate::runtime::app::App;
+use crate::runtime::fault::Result;
+use crate::runtime::platform_version;
 
 /// Every region keeps a copy of them all.
 pub const MAX_OWN_FILMS: usize = 10_000;
@@ -17,11 +18,7 @@ fn forbidden(detail: &str) -> Problem {
 }
 
 /// 403 unless the caller may change the films of this company, or without one those of the shared catalogue.
-pub fn require(
-    app: &App,
-    authorized: &Authorized,
-    owner: Option<CompanyId>,
-) -> std::result::Result<(), Problem> {
+pub fn require(app: &App, authorized: &Authorized, owner: Option<CompanyId>) -> Result<(), Problem> {
     match owner {
         _ if authorized.may(None, "movie", "write") => Ok(()),
         Some(company) if authorized.may_within(company, &app.config.regions, "show", "write") => Ok(()),
@@ -38,7 +35,7 @@ pub fn of_new(
     app: &App,
     authorized: &Authorized,
     named: Option<CompanyId>,
-) -> std::result::Result<Option<CompanyId>, Problem> {
+) -> Result<Option<CompanyId>, Problem> {
     let mut own = authorized.companies();
     own.retain(|company| require(app, authorized, Some(*company)).is_ok());
     let owner = match (named, own.as_slice()) {
@@ -57,13 +54,5 @@ pub async fn require_company(db: &impl GenericClient, company: CompanyId) -> Res
     companies::store::find(db, company)
         .await?
         .ok_or_else(|| Problem::invalid("company_id", "is no company"))?;
-    platform_version::require(db, VERSION).await
-}
-
-/// A company reads the lines about its own films.
-pub async fn audit(db: &impl GenericClient, owner: Option<CompanyId>, entry: audit::Entry<'_>) -> Result<()> {
-    match owner {
-        Some(company) => audit::write_for(db, company, entry).await,
-        None => audit::write(db, entry).await,
-    }
+    platform_version::require(db, since::FILM_DETAILS).await
 }

@@ -13,7 +13,8 @@ use jiff::civil::Date;
 use tables::{Field, Options, Refusal, Report, Row, RowReport, Table};
 
 use super::release::Release;
-use super::rules::{Facts, natural_key, normalize};
+use super::rules::{Facts, natural_key};
+use super::text::normalize;
 use super::{details, ratings};
 
 /// No field is named `date`, `country` or `language`: lists mean the day of a diary and the film's origin by them.

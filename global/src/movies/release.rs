@@ -4,7 +4,8 @@ use common::text::shortened;
 use jiff::civil::Date;
 use tables::{Refusal, Row};
 
-use super::rules::{article_first, normalize};
+use super::rules::article_first;
+use super::text::normalize;
 
 /// A release further ahead than this probably has a wrong century.
 const MAX_YEARS_AHEAD: i16 = 5;

@@ -2,11 +2,12 @@
 
 use common::FieldError;
 use common::catalogue::Details;
-use common::text::{clean, nfc, trim};
+use common::text::clean;
 use jiff::civil::Date;
 use tables::Refusal;
 
 use super::details;
+use super::text::{is_synopsis, normalize};
 
 /// The first public screening was in December 1895.
 const FIRST_YEAR: i16 = 1890;
@@ -27,16 +28,6 @@ pub struct Facts {
     pub cast: Vec<String>,
     pub synopsis: Option<String>,
     pub details: Details,
-}
-
-/// Text in Unicode normal form C, with single spaces and trimmed ends; `None` if nothing is left.
-pub fn normalize(text: &str) -> Option<String> {
-    let words: Vec<&str> = trim(text).split_whitespace().collect();
-    (!words.is_empty()).then(|| nfc(&words.join(" ")))
-}
-
-pub fn is_synopsis(text: &str) -> bool {
-    text.chars().count() <= 10_000 && !text.chars().any(|c| c.is_control() && !"\n\r\t".contains(c))
 }
 
 impl Facts {

@@ -10,8 +10,8 @@ use tokio_postgres::Row;
 use tokio_postgres::types::Json;
 
 use super::rules::{Facts, natural_key, title_key};
-use crate::db;
-use crate::fault::Result;
+use crate::runtime::db;
+use crate::runtime::fault::Result;
 
 impl Facts {
     pub fn of(movie: &Movie) -> Self {
@@ -159,8 +159,7 @@ pub async fn insert(db: &impl GenericClient, movies: &[Movie], last_position: i6
                       runtime_min integer, rating text, genre text, director text, distributor text,
                       "cast" text[], synopsis text, version bigint, natural_key text, position bigint,
                       company_id uuid, details jsonb)"#;
-    db::run(db, sql, &[&as_records(movies, last_position)]).await?;
-    Ok(())
+    db::execute(db, sql, &[&as_records(movies, last_position)]).await
 }
 
 /// Overwrites existing films, including their versions. Fails like [`insert`].
@@ -175,16 +174,14 @@ pub async fn update(db: &impl GenericClient, movies: &[Movie], last_position: i6
                       "cast" text[], synopsis text, version bigint, natural_key text, position bigint,
                       company_id uuid, details jsonb)
                  WHERE m.id = r.id"#;
-    db::run(db, sql, &[&as_records(movies, last_position)]).await?;
-    Ok(())
+    db::execute(db, sql, &[&as_records(movies, last_position)]).await
 }
 
 /// Marks a film as deleted. The row stays, so that followers receive the deletion and old tickets keep the
 /// name.
 pub async fn delete(db: &impl GenericClient, id: MovieId, position: i64) -> Result<()> {
     let sql = "UPDATE movies SET deleted = true, version = version + 1, position = $2 WHERE id = $1";
-    db::run(db, sql, &[&id.0, &position]).await?;
-    Ok(())
+    db::execute(db, sql, &[&id.0, &position]).await
 }
 
 /// A new film with these facts, at version 1.

@@ -3,12 +3,12 @@
 use common::proto::notices::{ConfirmationRequest, Refusal};
 use common::{Problem, ReservationId, UserId};
 
-use crate::accounts::{guests, rules, store};
-use crate::app::App;
-use crate::client::Client;
-use crate::fault::Result;
-use crate::feed;
-use crate::message_limits::{self, Channel};
+use crate::runtime::app::App;
+use crate::runtime::client::Client;
+use crate::runtime::fault::Result;
+use crate::runtime::message_limits::{self, Channel};
+use crate::runtime::{account_rules, feed};
+use crate::{accounts, guests};
 
 /// Counts the mail for the limits of its recipient and of the member of staff, and corrects the address of a guest's order.
 /// If the mail is refused, the address stays as it was.
@@ -16,7 +16,7 @@ pub async fn prepare(app: &App, request: &ConfirmationRequest) -> Result<Refusal
     let Ok(staff) = request.staff_id.parse::<UserId>() else { return Ok(Refusal::NoAccount) };
     let client = Client { address: request.staff_address.clone(), ..Client::default() };
     let address = common::email::canonical(&request.address);
-    if !address.is_empty() && rules::email(&address).is_some() {
+    if !address.is_empty() && account_rules::email(&address).is_some() {
         return Ok(Refusal::InvalidAddress);
     }
     let mut db = app.db().await?;
@@ -25,8 +25,8 @@ pub async fn prepare(app: &App, request: &ConfirmationRequest) -> Result<Refusal
     let recipient = match request.user_id.parse::<UserId>() {
         Err(_) => address,
         Ok(customer) => {
-            feed::store::lock(&tx).await?;
-            let account = store::find_for_update(&tx, customer).await?;
+            feed::lock(&tx).await?;
+            let account = accounts::store::find_for_update(&tx, customer).await?;
             let Some(account) = account.filter(|account| !account.deleted && !account.user.disabled) else {
                 return Ok(Refusal::NoAccount);
             };
@@ -61,9 +61,6 @@ pub async fn prepare(app: &App, request: &ConfirmationRequest) -> Result<Refusal
     }
     message_limits::require(app, &tx, Channel::OrderMail, &recipient, staff, &client).await?;
     tx.commit().await?;
-    drop(db);
-    if let Some(position) = position {
-        app.feed.publish(position).await;
-    }
+    app.feed.release_and_publish(db, position).await;
     Ok(Refusal::Unspecified)
 }

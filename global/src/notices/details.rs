@@ -2,9 +2,9 @@
 
 use common::proto::notices::{Details, Refund};
 
-use super::texts::{MAX_MAIL_LINE_CHARS, MAX_MAIL_SEATS, seats, truncate};
-use super::wording::Wording;
-use super::{Kind, ValidNotice};
+use super::ValidNotice;
+use super::wording::{MAX_MAIL_LINE_CHARS, MAX_MAIL_SEATS, Wording, seats, truncate};
+use crate::outbox::notice::Kind;
 
 /// The most lines of food and drink, and of refunds.
 const MAX_LINES: usize = 50;

@@ -2,14 +2,15 @@
 //! customers who verified a number and want that.
 //!
 //! Invariant: an event results in at most one mail and one text message. Both wait in the outbox
-//! (`mail/outbox.rs`), with their text, under ids derived from the event's id. The sender looks the recipient's
+//! (`outbox`), with their text, under ids derived from the event's id. The sender looks the recipient's
 //! address up, except that of a customer without an account. The content of the ticket waits there too. The
 //! texts contain neither secrets nor text typed by a customer.
 
 mod confirmation;
 mod details;
+mod gifts;
 pub mod returns;
-pub mod server;
+mod server;
 mod texts;
 mod wording;
 
@@ -19,65 +20,12 @@ use jiff::{SignedDuration, Timestamp};
 use locales::Locale;
 use uuid::Uuid;
 
-use crate::mail::tickets::Enclosure;
-
-pub use texts::tickets_link;
+use crate::outbox::notice::Kind;
+use crate::outbox::tickets::Enclosure;
 
 /// Notices about older events are dropped. The outbox remembers sent notices for longer, so a late repeat is
 /// not sent again.
 const MAX_AGE: SignedDuration = SignedDuration::from_hours(72);
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
-    OrderConfirmed,
-    ShowCanceled,
-    ShowRescheduled,
-    SeatsMoved,
-    HallChanged,
-    TicketsExchanged,
-    OrderCanceled,
-    OrderRefunded,
-    RefundOwed,
-    /// For payment at the counter.
-    SeatsKept,
-    /// To a customer on the waiting list.
-    SeatsOffered,
-    SeatsReleased,
-}
-
-impl Kind {
-    pub const ALL: [Self; 12] = [
-        Self::OrderConfirmed,
-        Self::ShowCanceled,
-        Self::ShowRescheduled,
-        Self::SeatsMoved,
-        Self::HallChanged,
-        Self::TicketsExchanged,
-        Self::OrderCanceled,
-        Self::OrderRefunded,
-        Self::RefundOwed,
-        Self::SeatsKept,
-        Self::SeatsOffered,
-        Self::SeatsReleased,
-    ];
-
-    pub fn as_str(self) -> &'static str {
-        match self {
-            Self::OrderConfirmed => "order_confirmed",
-            Self::ShowCanceled => "show_canceled",
-            Self::ShowRescheduled => "show_rescheduled",
-            Self::HallChanged => "hall_changed",
-            Self::SeatsMoved => "seats_moved",
-            Self::TicketsExchanged => "tickets_exchanged",
-            Self::OrderCanceled => "order_canceled",
-            Self::OrderRefunded => "order_refunded",
-            Self::RefundOwed => "refund_owed",
-            Self::SeatsKept => "seats_kept",
-            Self::SeatsOffered => "seats_offered",
-            Self::SeatsReleased => "seats_released",
-        }
-    }
-}
 
 /// The recipient of a notice.
 #[derive(Clone, Debug, PartialEq, Eq)]

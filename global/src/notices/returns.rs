@@ -12,15 +12,15 @@ use locales::Locale;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
-use crate::app::App;
-use crate::client::Client;
-use crate::db;
-use crate::fault::Result;
-use crate::mail::failure::SendError;
-use crate::mail::outbox::{Claimed, Kind};
-use crate::mail::texts::Text;
-use crate::mail::transport::message_about;
-use crate::message_limits::{self, Channel};
+use crate::outbox::texts::Text;
+use crate::outbox::{Claimed, Kind};
+use crate::runtime::app::App;
+use crate::runtime::client::Client;
+use crate::runtime::db;
+use crate::runtime::fault::Result;
+use crate::runtime::message_limits::{self, Channel};
+use crate::transport::failure::SendError;
+use crate::transport::mail::message_about;
 
 const MAX_RECIPIENTS: usize = 5;
 
@@ -91,7 +91,7 @@ fn compose(locale: Locale, request: ReturnRequest) -> Stored {
 }
 
 /// The mail of a row of the outbox.
-pub fn message(from: Option<Mailbox>, claimed: &Claimed) -> std::result::Result<lettre::Message, SendError> {
+pub fn message(from: Option<Mailbox>, claimed: &Claimed) -> Result<lettre::Message, SendError> {
     let from = from.ok_or_else(|| SendError::SenderRefused("`mail.from` is invalid".into()))?;
     let unreadable =
         |error: &dyn std::fmt::Display| SendError::Refused(format!("cannot read the return: {error}"));

@@ -10,52 +10,38 @@ use common::proto::notices::{
 use http::StatusCode;
 use tonic::{Request, Response, Status};
 
-use super::{Kind, Recipient, ValidNotice, confirmation, returns, texts};
-use crate::accounts::guests::adoption;
-use crate::accounts::store;
-use crate::app::App;
-use crate::caller_region;
-use crate::fault::Result;
-use crate::mail::outbox::{self, Channel, NoticeRow};
-use crate::mail::{studio, tickets};
-use crate::metrics::METRICS;
-use crate::platform_version;
+use super::{Recipient, ValidNotice, confirmation, returns, texts};
+use crate::accounts;
+use crate::guests::adoption;
+use crate::legacy::since;
+use crate::outbox::notice::Kind;
+use crate::outbox::{self, Channel, NoticeRow, renderer, tickets};
+use crate::runtime::fault::Result;
+use crate::runtime::grpc::Server;
+use crate::runtime::metrics::METRICS;
+use crate::runtime::platform_version;
 
 const MAX_NOTICES: usize = 1_000;
 
-pub struct Server {
-    pub app: App,
-    pub tls: common::tls::Tls,
-    /// Whether mail and text messages are configured. Without a sender, notices are dropped, so that they do
-    /// not accumulate.
-    pub mail_enabled: bool,
-    pub sms_enabled: bool,
-}
-
 #[tonic::async_trait]
 impl Notices for Server {
-    async fn tell(&self, request: Request<TellRequest>) -> std::result::Result<Response<TellReply>, Status> {
-        let caller = self.tls.caller(&request);
-        let TellRequest { teller: region, notices } = request.into_inner();
-        caller_region::authenticate(&caller, &region)?;
+    async fn tell(&self, request: Request<TellRequest>) -> Result<Response<TellReply>, Status> {
+        let TellRequest { notices, .. } = self.authenticate(request, |request| &request.teller)?;
         if notices.len() > MAX_NOTICES {
             return Err(Status::invalid_argument("too many notices in one request"));
         }
         if !self.mail_enabled && !self.sms_enabled {
             return Ok(Response::new(TellReply::default()));
         }
-        let deferred =
-            self.enqueue(&notices).await.map_err(|fault| Status::unavailable(fault.into_problem().detail))?;
+        let deferred = self.enqueue(&notices).await?;
         Ok(Response::new(TellReply { deferred }))
     }
 
     async fn prepare_confirmation(
         &self,
         request: Request<ConfirmationRequest>,
-    ) -> std::result::Result<Response<ConfirmationReply>, Status> {
-        let caller = self.tls.caller(&request);
-        let request = request.into_inner();
-        caller_region::authenticate(&caller, &request.region)?;
+    ) -> Result<Response<ConfirmationReply>, Status> {
+        let request = self.authenticate(request, |request| &request.region)?;
         if !self.mail_enabled {
             let refusal = Refusal::NoMail.into();
             return Ok(Response::new(ConfirmationReply { refusal, retry_after_secs: 0 }));
@@ -64,13 +50,8 @@ impl Notices for Server {
         Ok(Response::new(ConfirmationReply { refusal: refusal.into(), retry_after_secs }))
     }
 
-    async fn send_return(
-        &self,
-        request: Request<ReturnRequest>,
-    ) -> std::result::Result<Response<ReturnReply>, Status> {
-        let caller = self.tls.caller(&request);
-        let request = request.into_inner();
-        caller_region::authenticate(&caller, &request.region)?;
+    async fn send_return(&self, request: Request<ReturnRequest>) -> Result<Response<ReturnReply>, Status> {
+        let request = self.authenticate(request, |request| &request.region)?;
         let (refusal, retry_after_secs) = match self.mail_enabled {
             true => refusal_of(returns::enqueue(&self.app, request).await)?,
             false => (Refusal::NoMail, 0),
@@ -80,7 +61,7 @@ impl Notices for Server {
 }
 
 /// The refusal, and after how many seconds the limits on mails allow another one.
-fn refusal_of(result: Result<Refusal>) -> std::result::Result<(Refusal, u32), Status> {
+fn refusal_of(result: Result<Refusal>) -> Result<(Refusal, u32), Status> {
     match result.map_err(|fault| fault.into_problem()) {
         Ok(refusal) => Ok((refusal, 0)),
         Err(problem) if problem.status == StatusCode::TOO_MANY_REQUESTS => {
@@ -114,8 +95,8 @@ impl Server {
         let awaited = adoption::awaited(&db, &users).await?;
         let (deferred, recent): (Vec<_>, Vec<_>) =
             recent.into_iter().partition(|notice| notice.user().is_some_and(|user| awaited.contains(&user)));
-        let recipients = store::notice_recipients(&db, &users).await?;
-        let seals = platform_version::is_reached(&db, tickets::SEALED_SINCE_VERSION).await?;
+        let recipients = accounts::store::notice_recipients(&db, &users).await?;
+        let seals = platform_version::is_reached(&db, since::SEALED_TICKETS).await?;
         let mut rows = Vec::new();
         for notice in &recent {
             let (address, wants_messages, language) = match &notice.recipient {
@@ -127,48 +108,41 @@ impl Server {
                 },
             };
             let locale = self.app.locale(language);
-            let (kind, user) = (notice.kind, notice.user());
-            let free_order_by = notice.notice.free_order_by.parse().ok();
+            let (kind, user, reservation) = (notice.kind, notice.user(), notice.reservation);
+            let row = |id, channel, text| NoticeRow {
+                id,
+                channel,
+                kind,
+                user,
+                address,
+                language,
+                text,
+                reservation,
+                free_order_by: None,
+                tickets: None,
+            };
             if self.mail_enabled {
                 let text = texts::mail(locale, notice, &self.app.config.mail.link_url);
                 let stored = |json: String| {
                     if seals { tickets::seal(&self.app, notice.mail_id(), &json) } else { json }
                 };
+                // An offer has a deadline, so it must not wait for the tickets of an on-sale.
+                let channel = if kind == Kind::SeatsOffered { Channel::Mail } else { Channel::Order };
                 rows.push(NoticeRow {
-                    id: notice.mail_id(),
-                    // An offer has a deadline, so it must not wait for the tickets of an on-sale.
-                    channel: if kind == Kind::SeatsOffered { Channel::Mail } else { Channel::Order },
-                    kind,
-                    user,
-                    address,
-                    language,
-                    text,
-                    reservation: notice.reservation,
-                    free_order_by,
+                    free_order_by: notice.notice.free_order_by.parse().ok(),
                     tickets: notice.enclosure(locale).map(stored),
+                    ..row(notice.mail_id(), channel, text)
                 });
             }
             if self.sms_enabled && wants_messages {
                 let text = texts::message(locale, notice);
-                let (id, channel) = (notice.id, Channel::Sms);
                 // Only verified numbers get text messages, which need no further limit.
-                rows.push(NoticeRow {
-                    id,
-                    channel,
-                    kind,
-                    user,
-                    address,
-                    language,
-                    text,
-                    reservation: notice.reservation,
-                    free_order_by: None,
-                    tickets: None,
-                });
+                rows.push(row(notice.id, Channel::Sms, text));
             }
         }
         tickets::keep_posters(&db, notices).await?;
         if outbox::enqueue_notices(&db, &rows).await? > 0 {
-            studio::announce(recent.iter().filter(|valid| valid.order.is_some()).count());
+            renderer::announce(recent.iter().filter(|valid| valid.order.is_some()).count());
             self.app.order_mail_sender.wake();
             self.app.sms_sender.wake();
             if rows.iter().any(|row| row.channel == Channel::Mail) {

@@ -1,18 +1,15 @@
 //! Composes notices about orders: a text message that mostly fits into 160 characters, and a mail with a link to
 //! the tickets. The words are in `locales/*/notices.ftl`.
 
-use common::places::{is_anonymous, is_wheelchair_place};
 use common::proto::notices::Notice;
 use locales::Locale;
 
-use super::wording::Wording;
-use super::{Kind, ValidNotice, details};
+use super::wording::{MAX_MAIL_LINE_CHARS, MAX_MAIL_SEATS, MAX_NAME_CHARS, Wording, seats, truncate};
+use super::{ValidNotice, details};
+use crate::outbox::notice::Kind;
+use crate::outbox::texts::tickets_link;
 
-const MAX_NAME_CHARS: usize = 40;
 const MAX_SEATS: usize = 8;
-/// Maximum length of the title, the cinema and the reference in a mail.
-pub(super) const MAX_MAIL_LINE_CHARS: usize = 200;
-pub(super) const MAX_MAIL_SEATS: usize = 60;
 
 pub fn message(locale: Locale, valid: &ValidNotice<'_>) -> String {
     let notice = valid.notice;
@@ -135,23 +132,9 @@ fn old_show(texts: &Wording, notice: &Notice) -> String {
         .unwrap_or_default()
 }
 
-/// The page with the tickets of an order.
-pub fn tickets_link(link_url: &str, reservation: impl std::fmt::Display) -> String {
-    format!("{}/account/tickets?reservation={reservation}", link_url.trim_end_matches('/'))
-}
-
 fn render(locale: Locale, kind: Kind, part: &str, values: &[(&str, String)]) -> String {
     let values: Vec<(&str, &str)> = values.iter().map(|(name, value)| (*name, value.as_str())).collect();
     locale.format(&format!("{}.{part}", kind.as_str()), &values)
-}
-
-/// A single line, truncated to `longest` characters.
-pub(super) fn truncate(text: &str, longest: usize) -> String {
-    let line = text.replace(|c: char| c.is_control() || common::text::is_disruptive(c), " ");
-    match line.char_indices().nth(longest) {
-        None => line,
-        Some((end, _)) => format!("{}...", line[..end].trim_end()),
-    }
 }
 
 /// The previous time in the text `id`, if it is known.
@@ -159,21 +142,6 @@ fn previous_time(texts: &Wording, notice: &Notice, id: &str) -> String {
     match notice.was_starts_at_local.as_str() {
         "" => String::new(),
         local => texts.locale.format(id, &[("time", &texts.moment(local))]),
-    }
-}
-
-pub(super) fn seats(texts: &Wording, names: &[String], most: usize) -> String {
-    if names.iter().all(|name| is_anonymous(name)) {
-        let wheelchairs = names.iter().filter(|name| is_wheelchair_place(name)).count();
-        let counts = [("parts.places", names.len() - wheelchairs), ("parts.wheelchair_places", wheelchairs)];
-        let counted = counts.into_iter().filter(|(_, count)| *count > 0);
-        return counted.map(|(id, count)| texts.locale.plural(id, count, &[])).collect::<Vec<_>>().join(", ");
-    }
-    let named: Vec<String> = names.iter().take(most).map(|name| truncate(name, MAX_NAME_CHARS)).collect();
-    let named = named.join(" ");
-    match names.len().saturating_sub(most) {
-        0 => named,
-        more => texts.locale.plural("parts.more_seats", more, &[("seats", &named)]),
     }
 }
 

@@ -1,11 +1,15 @@
 //! The texts of a notice in its customer's language, with the formats of its cinema's country.
 
+use common::places::{is_anonymous, is_wheelchair_place};
 use common::proto::notices::Notice;
 use jiff::civil::DateTime;
 use locales::Locale;
 use papers::Formats;
 
-use super::texts::{MAX_MAIL_LINE_CHARS, truncate};
+pub const MAX_NAME_CHARS: usize = 40;
+/// Maximum length of the title, the cinema and the reference in a mail.
+pub const MAX_MAIL_LINE_CHARS: usize = 200;
+pub const MAX_MAIL_SEATS: usize = 60;
 
 pub struct Wording {
     pub locale: Locale,
@@ -34,5 +38,29 @@ impl Wording {
     pub fn money(&self, amount: &str) -> String {
         let amount = truncate(amount, MAX_MAIL_LINE_CHARS);
         self.formats.map(|formats| formats.money(&amount)).unwrap_or(amount)
+    }
+}
+
+/// A single line, truncated to `longest` characters.
+pub fn truncate(text: &str, longest: usize) -> String {
+    let line = text.replace(|c: char| c.is_control() || common::text::is_disruptive(c), " ");
+    match line.char_indices().nth(longest) {
+        None => line,
+        Some((end, _)) => format!("{}...", line[..end].trim_end()),
+    }
+}
+
+pub fn seats(texts: &Wording, names: &[String], most: usize) -> String {
+    if names.iter().all(|name| is_anonymous(name)) {
+        let wheelchairs = names.iter().filter(|name| is_wheelchair_place(name)).count();
+        let counts = [("parts.places", names.len() - wheelchairs), ("parts.wheelchair_places", wheelchairs)];
+        let counted = counts.into_iter().filter(|(_, count)| *count > 0);
+        return counted.map(|(id, count)| texts.locale.plural(id, count, &[])).collect::<Vec<_>>().join(", ");
+    }
+    let named: Vec<String> = names.iter().take(most).map(|name| truncate(name, MAX_NAME_CHARS)).collect();
+    let named = named.join(" ");
+    match names.len().saturating_sub(most) {
+        0 => named,
+        more => texts.locale.plural("parts.more_seats", more, &[("seats", &named)]),
     }
 }

@@ -8,8 +8,8 @@ use casbin::error::AdapterError;
 use casbin::{Adapter, Filter, Model};
 use deadpool_postgres::GenericClient;
 
-use crate::db;
-use crate::fault::Fault;
+use crate::runtime::db;
+use crate::runtime::fault::Fault;
 
 /// The number of value columns, `v0` to `v5`.
 const WIDTH: usize = 6;

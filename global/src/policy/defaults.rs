@@ -10,8 +10,8 @@ use serde_json::json;
 
 use super::adapter::PgAdapter;
 use super::store::{Rules, casbin_error};
-use crate::fault::Result;
-use crate::{audit, db};
+use crate::runtime::fault::Result;
+use crate::runtime::{audit, db};
 
 /// Records the rules as known. Returns those that were not.
 pub async fn meet(tx: &Transaction<'_>, defaults: &[Rule]) -> Result<Vec<Rule>> {
@@ -36,14 +36,7 @@ pub async fn add_new(tx: &Transaction<'_>, defaults: &Rules, present: &Rules, ve
     for rule in &new {
         let parts = vec![rule.role.clone(), rule.region.clone(), rule.resource.clone(), rule.action.clone()];
         PgAdapter::new(tx).add_policy("p", "p", parts).await.map_err(casbin_error)?;
-        let entry = audit::Entry {
-            actor: None,
-            action: "policy.add",
-            target: format!("policy/{version}"),
-            before: None,
-            after: Some(json!(rule)),
-            address: "",
-        };
+        let entry = audit::Entry::by_system("policy.add", format!("policy/{version}")).after(json!(rule));
         audit::write(tx, entry).await?;
         tracing::info!(?rule, "added a new default rule to the policy");
     }

@@ -86,26 +86,29 @@ fn exceeds(what: &str, rule: &Rule) -> Problem {
     Problem::new(StatusCode::FORBIDDEN, "exceeds-own-rights", detail)
 }
 
-/// 403 if the role would allow its holder something that the caller may not do.
-pub fn require_grantable(
+/// 403 if one of the roles would allow its holder something that the caller may not do.
+pub fn require_grantable<'a>(
     caller: &Authorized,
     regions: &[RegionName],
     rules: &Rules,
-    grant: &RoleGrant,
+    grants: impl IntoIterator<Item = &'a RoleGrant>,
 ) -> Result<(), Problem> {
-    if grant.is_scoped() {
-        let Some((resource, action)) = caller.lacking(grant, regions) else { return Ok(()) };
-        let role = &grant.role;
-        let detail = format!(
-            "the role `{role}` allows `{action}` on `{resource}`, which you may not do there yourself"
-        );
-        return Err(Problem::new(StatusCode::FORBIDDEN, "exceeds-own-rights", detail));
+    for grant in grants {
+        if grant.is_scoped() {
+            let Some((resource, action)) = caller.lacking(grant, regions) else { continue };
+            let role = &grant.role;
+            let detail = format!(
+                "the role `{role}` allows `{action}` on `{resource}`, which you may not do there yourself"
+            );
+            return Err(Problem::new(StatusCode::FORBIDDEN, "exceeds-own-rights", detail));
+        }
+        let may: Grantor<'_> = &|region, resource, action| caller.may(region, resource, action);
+        let mut granted = rules.of_role(&grant.role);
+        if let Some(rule) = granted.find(|rule| !has_all(may, regions, rule, grant.region.as_ref())) {
+            return Err(exceeds(&format!("the role `{}`", grant.role), rule));
+        }
     }
-    let may: Grantor<'_> = &|region, resource, action| caller.may(region, resource, action);
-    match rules.of_role(&grant.role).find(|rule| !has_all(may, regions, rule, grant.region.as_ref())) {
-        Some(rule) => Err(exceeds(&format!("the role `{}`", grant.role), rule)),
-        None => Ok(()),
-    }
+    Ok(())
 }
 
 /// Whether the roles `held` allow everything that `grant` does. `policy` is compiled from `rules`.

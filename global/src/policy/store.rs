@@ -1,20 +1,15 @@
-//! The policy as a whole: loads it, initializes it, and checks that some account can still administer the
-//! platform.
+//! The policy as a whole: loads it, and checks that some account can still administer the platform.
 
-use casbin::{Adapter, CoreApi, DefaultModel, Enforcer, Model, StringAdapter};
+use casbin::{Adapter, DefaultModel, Model};
 use common::Problem;
-use common::authz::{Inheritance, Policy, Rule, policy::MODEL};
+use common::authz::policy::MODEL;
+use common::authz::{Inheritance, Policy, Rule};
 use common::proto::feed as proto;
-use deadpool_postgres::{GenericClient, Pool};
+use deadpool_postgres::GenericClient;
 
 use super::adapter::PgAdapter;
-use super::defaults;
-use crate::db;
-use crate::fault::{Fault, Result};
-use crate::feed::store::{self, FullState};
-
-/// The readable policy file of a new platform.
-pub const DEFAULT_POLICY: &str = include_str!("../../policy/default.csv");
+use crate::runtime::db;
+use crate::runtime::fault::{Fault, Result};
 
 /// All rules, sorted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -24,7 +19,7 @@ pub struct Rules {
 }
 
 impl Rules {
-    fn from_model(model: &dyn Model) -> Self {
+    pub fn from_model(model: &dyn Model) -> Self {
         let part = |parts: &[String], i: usize| parts.get(i).cloned().unwrap_or_default();
         let rule = |p: &Vec<String>| Rule {
             role: part(p, 0),
@@ -86,38 +81,12 @@ pub async fn load<C: GenericClient>(db: &C) -> Result<Rules> {
     Ok(Rules::from_model(&model))
 }
 
-async fn empty_model() -> Result<DefaultModel> {
+pub async fn empty_model() -> Result<DefaultModel> {
     DefaultModel::from_str(MODEL).await.map_err(casbin_error)
 }
 
 pub fn casbin_error(error: casbin::Error) -> Fault {
     Problem::internal(format!("casbin: {error}")).into()
-}
-
-/// Loads the default policy into an empty database, or adds its new rules to an existing policy. Returns the feed
-/// position if the policy changed.
-pub async fn seed(pool: &Pool) -> Result<Option<i64>> {
-    let mut enforcer = Enforcer::new(empty_model().await?, StringAdapter::new(DEFAULT_POLICY))
-        .await
-        .map_err(casbin_error)?;
-    let default = Rules::from_model(enforcer.get_model());
-    let mut client = pool.get().await?;
-    let tx = client.transaction().await?;
-    store::lock(&tx).await?;
-    let has_changed = match store::version(&tx, FullState::Policy).await? {
-        Some(version) => defaults::add_new(&tx, &default, &load(&tx).await?, version + 1).await?,
-        None => {
-            default.compile(1).await?;
-            PgAdapter::new(&tx).save_policy(enforcer.get_mut_model()).await.map_err(casbin_error)?;
-            defaults::meet(&tx, &default.rules).await?;
-            tracing::info!("loaded the default policy");
-            true
-        }
-    };
-    let position =
-        if has_changed { Some(store::bump_version(&tx, FullState::Policy).await?.1) } else { None };
-    tx.commit().await?;
-    Ok(position)
 }
 
 /// Whether an account can still administer the platform: it is neither disabled nor deleted, and one of its
@@ -135,38 +104,4 @@ pub async fn has_admin(db: &impl GenericClient, policy: &Policy) -> Result<bool>
 /// 409: after the change no account could administer the platform.
 pub fn last_admin() -> Problem {
     Problem::conflict("last-admin", "after this change no account could administer the platform")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[tokio::test]
-    async fn the_default_policy_grants_each_role_its_permissions() {
-        let enforcer =
-            Enforcer::new(empty_model().await.unwrap(), StringAdapter::new(DEFAULT_POLICY)).await.unwrap();
-        let rules = Rules::from_model(enforcer.get_model());
-        let lines = |kind: &str| DEFAULT_POLICY.lines().filter(|line| line.starts_with(kind)).count();
-        assert_eq!((rules.rules.len(), rules.roles.len()), (lines("p, "), lines("g, ")));
-        let policy = rules.compile(1).await.unwrap();
-        for (role, region, resource, action, expected) in [
-            ("customer", "eu", "reservation", "create", true),
-            ("customer", "eu", "reservation", "read", false),
-            ("customer", "eu", "reservation", "sell", false),
-            ("partner", "eu", "reservation", "sell", true),
-            ("partner", "eu", "reservation", "cancel", false),
-            ("partner", "eu", "payment", "cash", false),
-            ("employee", "eu", "check_in", "create", true),
-            ("employee", "eu", "cinema", "write", false),
-            ("manager", "eu", "check_in", "create", true),
-            ("manager", "eu", "cinema", "write", true),
-            ("manager", "global", "movie", "write", false),
-            ("operator", "eu", "region", "drain", true),
-            ("operator", "eu", "reservation", "read", false),
-            ("admin", "global", "policy", "write", true),
-            ("admin", "ap", "show", "cancel", true),
-        ] {
-            assert_eq!(policy.allows(role, region, resource, action), expected, "{role} {resource} {action}");
-        }
-    }
 }

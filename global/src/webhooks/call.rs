@@ -11,10 +11,10 @@ use common::{clock, https};
 use http::header::{CONTENT_TYPE, RETRY_AFTER};
 use reqwest::Url;
 use reqwest::dns::{Addrs, Name, Resolve, Resolving};
-use serde::{Deserialize, Serialize};
 
-use super::addresses::WebhooksConfig;
+use super::outcome::{Failure, Outcome};
 use super::schedule;
+use crate::transport::webhook_addresses::WebhooksConfig;
 
 const TIMEOUT: Duration = Duration::from_secs(15);
 /// Of the look-up, and of connecting.
@@ -22,32 +22,6 @@ const STEP_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long the addresses of a name, and the connections to them, are used.
 const LIFETIME: Duration = Duration::from_secs(60);
 const MAX_RESPONSE_BYTES: usize = 16 * 1024;
-
-/// Why an attempt failed. `status`: the response's status was not 2xx.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]
-#[serde(rename_all = "snake_case")]
-#[schema(as = WebhookFailure)]
-pub enum Failure {
-    Status,
-    Timeout,
-    Connection,
-    Tls,
-    NameNotFound,
-    AddressNotAllowed,
-}
-
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Outcome {
-    pub failure: Option<Failure>,
-    pub status: Option<u16>,
-    pub retry_after: Option<Duration>,
-}
-
-impl From<Failure> for Outcome {
-    fn from(failure: Failure) -> Self {
-        Self { failure: Some(failure), ..Self::default() }
-    }
-}
 
 struct Judged(Vec<IpAddr>);
 

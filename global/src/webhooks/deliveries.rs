@@ -3,7 +3,6 @@
 use axum::extract::State;
 use common::authz::Authorized;
 use common::http::{Json, Page, Paging, Path, Query};
-use common::problem::ProblemDetails;
 use common::{EventId, Problem, WebhookId, clock};
 use deadpool_postgres::Transaction;
 use http::StatusCode;
@@ -13,13 +12,13 @@ use serde_json::{Value, json};
 use tokio_postgres::Row;
 use uuid::Uuid;
 
-use super::call::Failure;
 use super::endpoints::{self, Endpoint};
+use super::outcome::Failure;
 use super::variant_in;
-use crate::app::App;
-use crate::client::Client;
-use crate::db;
-use crate::fault::Result;
+use crate::runtime::app::App;
+use crate::runtime::client::Client;
+use crate::runtime::db;
+use crate::runtime::fault::Result;
 
 /// `pending`: an attempt follows. `failed`: it was given up.
 #[derive(Clone, Copy, Serialize, Deserialize, utoipa::ToSchema)]
@@ -138,8 +137,7 @@ pub async fn list(
     params(("id" = WebhookId, Path, description = "The endpoint")),
     responses(
         (status = 202, description = "The pending delivery", body = WebhookDelivery),
-        (status = 409, description = "`endpoint-disabled`", body = ProblemDetails,
-            content_type = "application/problem+json")))]
+        (status = 409, description = "`endpoint-disabled`")))]
 pub async fn test(
     State(app): State<App>,
     caller: Authorized,
@@ -172,8 +170,7 @@ pub async fn test(
         ("event_id" = EventId, Path, description = "The event of one of its deliveries")),
     responses(
         (status = 202, description = "The pending delivery", body = WebhookDelivery),
-        (status = 409, description = "`endpoint-disabled`", body = ProblemDetails,
-            content_type = "application/problem+json")))]
+        (status = 409, description = "`endpoint-disabled`")))]
 pub async fn resend(
     State(app): State<App>,
     caller: Authorized,

@@ -11,10 +11,12 @@ use tokio_postgres::Row;
 use uuid::Uuid;
 
 use super::variant_in;
-use crate::app::App;
-use crate::client::Client;
-use crate::fault::Result;
-use crate::{audit, db, events};
+use crate::accounts::creators;
+use crate::events;
+use crate::runtime::app::App;
+use crate::runtime::client::Client;
+use crate::runtime::fault::Result;
+use crate::runtime::{audit, db};
 
 /// `manual`: by a request. `gone`: it responded with 410. `failing`: it was down for three days.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]
@@ -144,7 +146,7 @@ fn not_found() -> Problem {
 
 async fn with_creators(db: &impl GenericClient, rows: &[Row]) -> Result<Vec<Endpoint>> {
     let ids = rows.iter().map(|row| (WebhookId(row.get("id")).to_string(), None)).collect();
-    let creators = audit::creators::of(db, ids).await?;
+    let creators = creators::of(db, ids).await?;
     let endpoint =
         |(row, (created_by, created_by_name))| Endpoint { created_by, created_by_name, ..Endpoint::of(row) };
     Ok(rows.iter().zip(creators).map(endpoint).collect())

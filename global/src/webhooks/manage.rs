@@ -3,8 +3,7 @@
 use axum::extract::State;
 use common::authz::Authorized;
 use common::events::EventType;
-use common::http::{Json, Page, Paging, Path, Query};
-use common::problem::ProblemDetails;
+use common::http::{Json, Page, Path, Query};
 use common::{CinemaId, CompanyId, Problem, WebhookId, clock, text};
 use http::StatusCode;
 use jiff::SignedDuration;
@@ -13,12 +12,12 @@ use serde::{Deserialize, Serialize};
 use super::endpoints::{self, DisabledReason, Endpoint, may};
 use super::name_of;
 use super::secrets::Secrets;
-use crate::app::App;
-use crate::audit::parse_cursor;
-use crate::client::Client;
 use crate::companies::cinemas;
-use crate::fault::Result;
-use crate::{db, events};
+use crate::events;
+use crate::runtime::app::App;
+use crate::runtime::client::Client;
+use crate::runtime::fault::Result;
+use crate::runtime::{db, input};
 
 const MAX_OF_COMPANY: i64 = 20;
 const DAY_SECS: u32 = 86_400;
@@ -63,8 +62,7 @@ pub async fn list(
     caller: Authorized,
     Query(query): Query<EndpointQuery>,
 ) -> Result<Json<Page<Endpoint>>> {
-    let paging = Paging { limit: query.limit, cursor: query.cursor };
-    let (limit, before) = (paging.limit()?, parse_cursor(&paging)?);
+    let (limit, before) = input::page(query.limit, query.cursor)?;
     let found =
         endpoints::list(&app, &caller, (query.company_id, query.cinema_id), before, limit + 1).await?;
     Ok(Json(Page::of(found, limit, |endpoint: &Endpoint| endpoint.id.to_string())))
@@ -105,8 +103,7 @@ pub struct WebhookEndpointWithSecret {
     request_body = NewWebhookEndpoint,
     responses(
         (status = 201, description = "The endpoint and its secret", body = WebhookEndpointWithSecret),
-        (status = 409, description = "`too-many-endpoints`", body = ProblemDetails,
-            content_type = "application/problem+json")))]
+        (status = 409, description = "`too-many-endpoints`")))]
 pub async fn create(
     State(app): State<App>,
     caller: Authorized,
@@ -123,7 +120,7 @@ pub async fn create(
         return Err(Problem::forbidden().into());
     }
     let (url, description) = (checked_url(&app, &new.url)?, checked_description(&new.description)?);
-    if !cinemas::wait_for(&app, Vec::from_iter(cinema)).await? {
+    if !cinemas::wait_for(&app, Vec::from_iter(cinema)).await?.is_empty() {
         return Err(Problem::invalid("cinema_id", cinemas::UNKNOWN).into());
     }
     let mut db = app.db().await?;

@@ -3,11 +3,11 @@
 //! Invariant: an endpoint's position passes an event only in the transaction that logs the event's first attempt, and a
 //! failed attempt stays due until it is given up. So a crash repeats deliveries and loses none.
 
-mod addresses;
 mod call;
 pub mod deliveries;
 mod endpoints;
 pub mod manage;
+mod outcome;
 mod queue;
 mod schedule;
 mod secrets;
@@ -19,7 +19,6 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tokio_postgres::Row;
 
-pub use addresses::WebhooksConfig;
 pub use secrets::SEAL_CONTEXT_PREFIX;
 
 pub const CODES: &[ProblemCode] = &[

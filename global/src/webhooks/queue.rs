@@ -6,11 +6,11 @@ use jiff::Timestamp;
 use tokio_postgres::Row;
 use uuid::Uuid;
 
-use super::call::Outcome;
+use super::outcome::Outcome;
 use super::schedule::Condition;
 use super::{endpoints, name_of};
-use crate::db;
-use crate::fault::Result;
+use crate::runtime::db;
+use crate::runtime::fault::Result;
 
 /// The position of the company's next event for the endpoint `w`. In this form only the index by company can answer
 /// it; by position, a company without events would cost a scan of all.
@@ -193,6 +193,5 @@ async fn log(db: &impl GenericClient, endpoint: Uuid, attempts: &[Attempt]) -> R
         &column(attempts, |a| a.outcome.status.map(i32::from)),
         &column(attempts, |a| name_of(a.outcome.failure)),
     ];
-    db::run(db, sql, params).await?;
-    Ok(())
+    db::execute(db, sql, params).await
 }

@@ -5,8 +5,8 @@ use std::time::Duration;
 use common::backoff::Backoff;
 use jiff::Timestamp;
 
-use super::call::Outcome;
 use super::endpoints::DisabledReason;
+use super::outcome::Outcome;
 
 const HOUR: Duration = Duration::from_secs(3_600);
 const PATIENCE: Duration = Duration::from_secs(3 * 86_400);
@@ -76,7 +76,7 @@ impl Condition {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::webhooks::call::Failure;
+    use crate::webhooks::outcome::Failure;
 
     const START: Timestamp = Timestamp::UNIX_EPOCH;
 

@@ -16,12 +16,14 @@ use tokio::sync::Semaphore;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
-use super::call::{Failure, Receiver};
+use super::call::Receiver;
+use super::outcome::Failure;
 use super::queue::{self, Attempt, Due, Turn};
 use super::schedule;
 use super::secrets::Secrets;
-use crate::app::App;
-use crate::metrics::METRICS;
+use crate::runtime::app::App;
+use crate::runtime::fault;
+use crate::runtime::metrics::METRICS;
 
 /// Events gather for this long, so that a turn's statements serve many.
 const PERIOD: Duration = Duration::from_millis(500);
@@ -107,7 +109,7 @@ impl Sender {
     }
 
     /// Every call that begins is returned as an attempt, and the turn ends before the first new event without one.
-    async fn deliver(&self, turn: &mut Turn, batch: Vec<Due>) -> crate::fault::Result<Vec<Attempt>> {
+    async fn deliver(&self, turn: &mut Turn, batch: Vec<Due>) -> fault::Result<Vec<Attempt>> {
         let secrets = Secrets::open(&self.app.sealing, turn.endpoint, &turn.sealed)?.signing_at(clock::now());
         let receiver = self.receiver(turn).await;
         let (began, mut batch) = (Instant::now(), batch.into_iter());

@@ -6,9 +6,9 @@ use common::tasks::Task;
 use tokio_util::sync::CancellationToken;
 
 use super::queue::NEXT_EVENT;
-use crate::app::App;
-use crate::db;
-use crate::metrics::METRICS;
+use crate::runtime::app::App;
+use crate::runtime::db;
+use crate::runtime::metrics::METRICS;
 
 const MAX_PURGES: usize = 50;
 

@@ -18,15 +18,14 @@ pub use store::{SEAL_CONTEXT_PREFIX, delete};
 
 use self::codes::Entered;
 use self::store::Factor;
+use super::attempts::count;
 use super::store::Account;
-use super::{User, grants};
-use crate::app::App;
-use crate::audit;
-use crate::client::Client;
-use crate::fault::Result;
-use crate::feed;
-use crate::mail::outbox::{self, Kind};
-use crate::metrics::METRICS;
+use super::{User, key_rights};
+use crate::outbox::{self, Kind};
+use crate::runtime::app::App;
+use crate::runtime::client::Client;
+use crate::runtime::fault::Result;
+use crate::runtime::{audit, feed};
 
 const WRONG_CODE: &str = "the code is wrong, or was used before";
 
@@ -41,7 +40,7 @@ pub async fn admit<'a>(
     otp: Option<&str>,
 ) -> Result<Transaction<'a>> {
     let Some(factor) = store::lock_enabled(&tx, user).await? else { return Ok(tx) };
-    let count = |result: &str| METRICS.signins.with_label_values(&[result]).inc();
+
     // Some clients send every parameter, if only empty.
     let Some(otp) = otp.filter(|otp| !otp.is_empty()) else {
         count("code_required");
@@ -72,7 +71,7 @@ async fn spend<'a>(
                 return Err(wrong.into());
             }
             store::succeed(&tx, user, session, factor.last_step).await?;
-            audit::write_about(&tx, client, Some(user), "user.second_factor_recover", user).await?;
+            audit::write(&tx, client.audit_entry(Some(user), "user.second_factor_recover", user)).await?;
             return Ok(tx);
         }
     };
@@ -89,7 +88,7 @@ async fn spend<'a>(
     }
     store::fail(&tx, user).await?;
     if factor.failures + 1 == codes::FREE_FAILURES {
-        audit::write_about(&tx, client, None, "user.second_factor_pause", user).await?;
+        audit::write(&tx, client.audit_entry(None, "user.second_factor_pause", user)).await?;
     }
     tx.commit().await?;
     Err(wrong.into())
@@ -103,9 +102,9 @@ fn no_factor() -> Problem {
 /// roles from now on. `tx` holds the feed's lock. Returns the feed's position.
 async fn revoke_if_required(app: &App, tx: &Transaction<'_>, account: &Account) -> Result<i64> {
     if account.is_second_factor_required {
-        grants::revoke_tokens(app, tx, &[account.user.id]).await
+        key_rights::revoke_tokens(app, tx, &[account.user.id]).await
     } else {
-        feed::store::head(tx).await
+        feed::head(tx).await
     }
 }
 
@@ -118,7 +117,7 @@ async fn commit_change(
     action: &'static str,
     owner: &User,
 ) -> Result<()> {
-    audit::write_about(&tx, client, Some(actor), action, owner.id).await?;
+    audit::write(&tx, client.audit_entry(Some(actor), action, owner.id)).await?;
     // An address that is not verified may belong to a stranger.
     if let Some(address) = owner.email.as_ref().filter(|_| owner.email_verified) {
         outbox::enqueue(&tx, Kind::SecondFactorChanged, Some(owner.id), address).await?;

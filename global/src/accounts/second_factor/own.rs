@@ -4,7 +4,6 @@ use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use common::authz::{Authorized, Claims};
 use common::http::Json;
-use common::problem::ProblemDetails;
 use common::{Problem, UserId};
 use data_encoding::BASE32_NOPAD;
 use deadpool_postgres::Transaction;
@@ -14,10 +13,10 @@ use serde::{Deserialize, Serialize};
 use super::{WRONG_CODE, codes, commit_change, no_factor, revoke_if_required, spend, store};
 use crate::accounts::store::Account;
 use crate::accounts::{self, User, confirm, sessions};
-use crate::app::App;
-use crate::client::Client;
-use crate::fault::Result;
-use crate::feed;
+use crate::runtime::app::App;
+use crate::runtime::client::Client;
+use crate::runtime::fault::Result;
+use crate::runtime::feed;
 
 /// Only staff may set a factor up. A reset of the password leaves the factor in force, so anybody else could sign up with
 /// a stranger's address and keep its owner out.
@@ -94,14 +93,10 @@ pub struct SecondFactorSecret {
     request_body = PasswordProof,
     responses(
         (status = 200, description = "The secret", body = SecondFactorSecret),
-        (status = 401, description = "`invalid-credentials`: `current_password` is wrong; or no valid access token",
-            body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 403, description = "`forbidden`: the caller is a customer or an API key; `password-required`",
-            body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 409, description = "`second-factor-exists`", body = ProblemDetails,
-            content_type = "application/problem+json"),
-        (status = 429, description = "`too-many-attempts`", body = ProblemDetails,
-            content_type = "application/problem+json")))]
+        (status = 401, description = "`invalid-credentials`: `current_password` is wrong; or no valid access token"),
+        (status = 403, description = "`forbidden`: the caller is a customer or an API key; `password-required`"),
+        (status = 409, description = "`second-factor-exists`"),
+        (status = 429, description = "`too-many-attempts`")))]
 pub async fn begin(
     State(app): State<App>,
     authorized: Authorized,
@@ -155,12 +150,9 @@ async fn new_recovery_codes(app: &App, tx: &Transaction<'_>, user: UserId) -> Re
     operation_id = "confirm_second_factor", request_body = FirstCode,
     responses(
         (status = 200, description = "Ten recovery codes; signing in now needs a code", body = RecoveryCodes),
-        (status = 409, description = "`second-factor-not-begun`", body = ProblemDetails,
-            content_type = "application/problem+json"),
-        (status = 422, description = "`invalid-second-factor`, `invalid-request`", body = ProblemDetails,
-            content_type = "application/problem+json"),
-        (status = 429, description = "`too-many-attempts`", body = ProblemDetails,
-            content_type = "application/problem+json")))]
+        (status = 409, description = "`second-factor-not-begun`"),
+        (status = 422, description = "`invalid-second-factor`, `invalid-request`"),
+        (status = 429, description = "`too-many-attempts`")))]
 pub async fn enable(
     State(app): State<App>,
     authorized: Authorized,
@@ -169,8 +161,7 @@ pub async fn enable(
 ) -> Result<Response> {
     let claims = &authorized.actor()?.claims;
     let mut db = app.db().await?;
-    let tx = db.transaction().await?;
-    feed::store::lock(&tx).await?;
+    let tx = feed::begin(&mut db).await?;
     let account = accounts::store::find_for_update(&tx, claims.sub).await?;
     let Some((account, factor)) = account.zip(store::lock_begun(&tx, claims.sub, claims.sid).await?) else {
         let detail = "this session has not begun a set-up within the last 30 minutes";
@@ -179,12 +170,10 @@ pub async fn enable(
     let tx = spend(&app, tx, &client, &factor, claims.sid, &body.otp, wrong_code()).await?;
     store::enable(&tx, claims.sub).await?;
     let recovery_codes = new_recovery_codes(&app, &tx, claims.sub).await?;
-    let ended = sessions::end_all(&tx, claims.sub, Some(claims.sid)).await?;
-    feed::store::revoke_sessions(&tx, &ended, app.tokens_expired_at()).await?;
+    sessions::revoke_all(&app, &tx, claims.sub, Some(claims.sid)).await?;
     let position = revoke_if_required(&app, &tx, &account).await?;
     commit_change(&app, tx, &client, claims.sub, "user.second_factor_enable", &account.user).await?;
-    drop(db);
-    app.feed.publish(position).await;
+    app.feed.release_and_publish(db, position).await;
     Ok(not_stored(recovery_codes))
 }
 
@@ -223,16 +212,11 @@ async fn require_code<'a>(
     operation_id = "renew_recovery_codes", request_body = BothFactors,
     responses(
         (status = 200, description = "The new codes; the old ones are invalid", body = RecoveryCodes),
-        (status = 401, description = "`invalid-credentials`: `current_password` is wrong; or no valid access token",
-            body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 403, description = "`password-required`", body = ProblemDetails,
-            content_type = "application/problem+json"),
-        (status = 409, description = "`no-second-factor`", body = ProblemDetails,
-            content_type = "application/problem+json"),
-        (status = 422, description = "`invalid-second-factor`, `invalid-request`", body = ProblemDetails,
-            content_type = "application/problem+json"),
-        (status = 429, description = "`too-many-attempts`", body = ProblemDetails,
-            content_type = "application/problem+json")))]
+        (status = 401, description = "`invalid-credentials`: `current_password` is wrong; or no valid access token"),
+        (status = 403, description = "`password-required`"),
+        (status = 409, description = "`no-second-factor`"),
+        (status = 422, description = "`invalid-second-factor`, `invalid-request`"),
+        (status = 429, description = "`too-many-attempts`")))]
 pub async fn renew(
     State(app): State<App>,
     authorized: Authorized,
@@ -256,16 +240,11 @@ pub async fn renew(
     operation_id = "disable_second_factor", request_body = BothFactors,
     responses(
         (status = 204, description = "The secret and the recovery codes are deleted"),
-        (status = 401, description = "`invalid-credentials`: `current_password` is wrong; or no valid access token",
-            body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 403, description = "`password-required`", body = ProblemDetails,
-            content_type = "application/problem+json"),
-        (status = 409, description = "`no-second-factor`", body = ProblemDetails,
-            content_type = "application/problem+json"),
-        (status = 422, description = "`invalid-second-factor`, `invalid-request`", body = ProblemDetails,
-            content_type = "application/problem+json"),
-        (status = 429, description = "`too-many-attempts`", body = ProblemDetails,
-            content_type = "application/problem+json")))]
+        (status = 401, description = "`invalid-credentials`: `current_password` is wrong; or no valid access token"),
+        (status = 403, description = "`password-required`"),
+        (status = 409, description = "`no-second-factor`"),
+        (status = 422, description = "`invalid-second-factor`, `invalid-request`"),
+        (status = 429, description = "`too-many-attempts`")))]
 pub async fn disable(
     State(app): State<App>,
     authorized: Authorized,
@@ -275,13 +254,11 @@ pub async fn disable(
     let claims = &authorized.actor()?.claims;
     require_password(&app, &client, claims, &body).await?;
     let mut db = app.db().await?;
-    let tx = db.transaction().await?;
-    feed::store::lock(&tx).await?;
+    let tx = feed::begin(&mut db).await?;
     let (tx, account) = require_code(&app, tx, &client, claims, &body).await?;
     store::delete(&tx, claims.sub).await?;
     let position = revoke_if_required(&app, &tx, &account).await?;
     commit_change(&app, tx, &client, claims.sub, "user.second_factor_disable", &account.user).await?;
-    drop(db);
-    app.feed.publish(position).await;
+    app.feed.release_and_publish(db, position).await;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -6,20 +6,18 @@
 use axum::extract::State;
 use common::authz::Authorized;
 use common::http::{Json, Path};
-use common::problem::ProblemDetails;
 use common::{CompanyId, Problem, UserId};
 use http::StatusCode;
 
 use super::own::PasswordProof;
 use super::{commit_change, no_factor, revoke_if_required, store};
-use crate::accounts::auth::DEFAULT_ROLE;
-use crate::accounts::{self, confirm, sessions};
-use crate::app::App;
-use crate::client::Client;
-use crate::fault::Result;
+use crate::accounts::{self, DEFAULT_ROLE, confirm, sessions};
 use crate::policy::rights::require_grantable;
 use crate::policy::store::load;
-use crate::{audit, feed};
+use crate::runtime::app::App;
+use crate::runtime::client::Client;
+use crate::runtime::fault::Result;
+use crate::runtime::{audit, feed};
 
 /// Remove the second factor of another account, and end its sessions.
 ///
@@ -30,15 +28,11 @@ use crate::{audit, feed};
     request_body = PasswordProof,
     responses(
         (status = 204, description = "The factor is removed; the account's sessions have ended"),
-        (status = 401, description = "`invalid-credentials`: `current_password` is wrong; or no valid access token",
-            body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 401, description = "`invalid-credentials`: `current_password` is wrong; or no valid access token"),
         (status = 403, description = "`forbidden`: also for the caller's own account, and for an API key; \
-            `exceeds-own-rights`: the account may do what the caller may not; `password-required`",
-            body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 409, description = "`no-second-factor`", body = ProblemDetails,
-            content_type = "application/problem+json"),
-        (status = 429, description = "`too-many-attempts`", body = ProblemDetails,
-            content_type = "application/problem+json")))]
+            `exceeds-own-rights`: the account may do what the caller may not; `password-required`"),
+        (status = 409, description = "`no-second-factor`"),
+        (status = 429, description = "`too-many-attempts`")))]
 pub async fn reset(
     State(app): State<App>,
     authorized: Authorized,
@@ -67,8 +61,7 @@ pub async fn remove(
     confirm::require_owner(app, client, claims, &caller, proof.current_password).await?;
 
     let mut db = app.db().await?;
-    let tx = db.transaction().await?;
-    feed::store::lock(&tx).await?;
+    let tx = feed::begin(&mut db).await?;
     let account = accounts::store::find_for_update(&tx, id).await?;
     let account = account
         .filter(|account| !account.deleted && team.is_none_or(|team| account.user.is_member_of(team)))
@@ -84,23 +77,17 @@ pub async fn remove(
         }
     }
     let rules = load(&tx).await?;
-    for grant in &roles {
-        require_grantable(authorized, &app.config.regions, &rules, grant)?;
-    }
+    require_grantable(authorized, &app.config.regions, &rules, &roles)?;
     store::lock_enabled(&tx, id).await?.ok_or_else(no_factor)?;
     store::delete(&tx, id).await?;
     // The lost phone may be signed in.
-    let ended = sessions::end_all(&tx, id, None).await?;
-    feed::store::revoke_sessions(&tx, &ended, app.tokens_expired_at()).await?;
+    sessions::revoke_all(app, &tx, id, None).await?;
     let position = revoke_if_required(app, &tx, &account).await?;
     if let Some(team) = team {
-        let (actor, target, address) = (Some(claims.sub), id.to_string(), client.address.as_str());
-        let action = "team.second_factor_reset";
-        let entry = audit::Entry { actor, action, target, before: None, after: None, address };
+        let entry = client.audit_entry(Some(claims.sub), "team.second_factor_reset", id);
         audit::write_for(&tx, team, entry).await?;
     }
     commit_change(app, tx, client, claims.sub, "user.second_factor_reset", &account.user).await?;
-    drop(db);
-    app.feed.publish(position).await;
+    app.feed.release_and_publish(db, position).await;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -7,8 +7,8 @@ use common::{CompanyId, Problem, SessionId, UserId};
 use deadpool_postgres::{GenericClient, Transaction};
 
 use super::codes;
-use crate::db;
-use crate::fault::Result;
+use crate::runtime::db;
+use crate::runtime::fault::Result;
 
 /// Followed by the account's UUID, so that a secret cannot be copied to another account.
 pub const SEAL_CONTEXT_PREFIX: &str = "second-factor ";
@@ -109,8 +109,7 @@ pub async fn delete(tx: &Transaction<'_>, user: UserId) -> Result<()> {
 
 /// The account shows whether it has a factor, so its `ETag` must change.
 async fn raise_version(tx: &Transaction<'_>, user: UserId) -> Result<()> {
-    db::run(tx, "UPDATE users SET version = version + 1 WHERE id = $1", &[&user.0]).await?;
-    Ok(())
+    db::execute(tx, "UPDATE users SET version = version + 1 WHERE id = $1", &[&user.0]).await
 }
 
 pub async fn set_recovery_codes(
@@ -121,8 +120,7 @@ pub async fn set_recovery_codes(
 ) -> Result<()> {
     let digests: Vec<Vec<u8>> = recovery_codes.iter().map(|code| digest(key, user, code)).collect();
     let sql = "UPDATE second_factors SET recovery_digests = $2 WHERE user_id = $1";
-    db::run(tx, sql, &[&user.0, &digests]).await?;
-    Ok(())
+    db::execute(tx, sql, &[&user.0, &digests]).await
 }
 
 /// Returns false if it is not one of the unused codes.
@@ -140,12 +138,10 @@ pub async fn spend_recovery_code(
 /// Records a right code. The database then lets `session` be created.
 pub async fn succeed(tx: &Transaction<'_>, user: UserId, session: SessionId, last_step: i64) -> Result<()> {
     let sql = "UPDATE second_factors SET session_id = $2, last_step = $3, failures = 0 WHERE user_id = $1";
-    db::run(tx, sql, &[&user.0, &session.0, &last_step]).await?;
-    Ok(())
+    db::execute(tx, sql, &[&user.0, &session.0, &last_step]).await
 }
 
 pub async fn fail(tx: &Transaction<'_>, user: UserId) -> Result<()> {
     let sql = "UPDATE second_factors SET failures = failures + 1, failed_at = now() WHERE user_id = $1";
-    db::run(tx, sql, &[&user.0]).await?;
-    Ok(())
+    db::execute(tx, sql, &[&user.0]).await
 }

@@ -4,7 +4,6 @@ use axum::extract::State;
 use axum::response::Response;
 use common::authz::Authorized;
 use common::http::{Conditions, Json, Path, Query, reject_invalid_fields, with_etag};
-use common::problem::ProblemDetails;
 use common::{CompanyId, FieldError, Problem, email};
 use deadpool_postgres::GenericClient;
 use http::{StatusCode, Uri};
@@ -15,13 +14,11 @@ use utoipa::{IntoParams, ToSchema};
 use super::logo;
 use super::settings::{Confirmed, ShopSettings};
 use super::store::{self, Stored};
-use crate::app::App;
-use crate::client::Client;
-use crate::fault::Result;
-use crate::{audit, feed, platform_version};
-
-/// The platform version whose pages show a shop.
-const VERSION: u32 = 3;
+use crate::legacy::since;
+use crate::runtime::app::App;
+use crate::runtime::client::Client;
+use crate::runtime::fault::Result;
+use crate::runtime::{audit, feed, platform_version};
 
 /// A company's shop as its owner has entered it.
 #[derive(Serialize, ToSchema)]
@@ -96,10 +93,8 @@ pub async fn get(
     request_body = ShopSettings,
     responses(
         (status = 200, description = "The shop as it is now", body = Shop),
-        (status = 409, description = "`upgrade-not-finished`", body = ProblemDetails,
-            content_type = "application/problem+json"),
-        (status = 412, description = "`precondition-failed`", body = ProblemDetails,
-            content_type = "application/problem+json")))]
+        (status = 409, description = "`upgrade-not-finished`"),
+        (status = 412, description = "`precondition-failed`")))]
 pub async fn replace(
     State(app): State<App>,
     authorized: Authorized,
@@ -115,9 +110,8 @@ pub async fn replace(
     }
     let settings = checked(id, settings).await?;
     let mut db = app.db().await?;
-    let tx = db.transaction().await?;
-    feed::store::lock(&tx).await?;
-    platform_version::require(&tx, VERSION).await?;
+    let tx = feed::begin(&mut db).await?;
+    platform_version::require(&tx, since::SHOPS).await?;
     let before = store::find(&tx, id).await?;
     conditions.require_version(before.version)?;
     reject_invalid_fields(foreign_addresses(&app, &tx, id, &settings).await?)?;
@@ -126,22 +120,17 @@ pub async fn replace(
         return Ok(with_etag(StatusCode::OK, before.version, &Shop::new(id, before)));
     }
     let shop = Stored { settings, confirmed, version: before.version + 1 };
-    let position = feed::store::allocate_positions(&tx, 1).await?;
+    let position = feed::allocate_positions(&tx, 1).await?;
     store::put(&tx, id, &shop, position).await?;
     let mut after = shop.settings.for_audit(&before.settings);
     after["confirmed"] = confirms.into();
-    let entry = audit::Entry {
-        actor: authorized.user(),
-        action: "company.shop",
-        target: id.to_string(),
-        before: Some(before.settings.for_audit(&shop.settings)),
-        after: Some(after),
-        address: &client.address,
-    };
+    let entry = client
+        .audit_entry(authorized.user(), "company.shop", id)
+        .before(before.settings.for_audit(&shop.settings))
+        .after(after);
     audit::write_for(&tx, id, entry).await?;
     tx.commit().await?;
-    drop(db);
-    app.feed.publish(position).await;
+    app.feed.release_and_publish(db, position).await;
     Ok(with_etag(StatusCode::OK, shop.version, &Shop::new(id, shop)))
 }
 

@@ -9,8 +9,8 @@ mod logo;
 mod settings;
 mod store;
 
-pub use self::logo::REDRAW_LOGO;
-pub use self::store::{changed_after, for_mail};
+pub use logo::REDRAW_LOGO;
+pub use store::{changed_after, for_mail};
 
 /// What a mail needs of a shop. The addresses are bare and valid.
 #[derive(Clone, Debug)]

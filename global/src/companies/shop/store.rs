@@ -10,8 +10,8 @@ use tokio_postgres::Row;
 
 use super::settings::{Confirmed, ShopSettings};
 use super::{MailBrand, logo};
-use crate::db;
-use crate::fault::Result;
+use crate::runtime::db;
+use crate::runtime::fault::Result;
 
 /// The columns of [`brand`].
 const BRAND: &str = "company_id, name, colour, logo, confirmed_host,
@@ -87,8 +87,7 @@ pub async fn put(db: &impl GenericClient, id: CompanyId, shop: &Stored, position
         &shop.version,
         &position,
     ];
-    db::run(db, sql, params).await?;
-    Ok(())
+    db::execute(db, sql, params).await
 }
 
 /// Whether another company uses the host name, and the sender.
