@@ -1,6 +1,6 @@
-//! Rendezvous hashing: which process of a region serves a show. Gateways and regional processes must agree on it.
+//! Rendezvous hashing: which process of a region serves a journal. Gateways and regional processes must agree on it.
 
-use crate::ShowId;
+use crate::JournalId;
 
 /// FNV-1a. The result must be equal in all builds of the gateway, which the hashes of the standard library do not
 /// guarantee.
@@ -9,9 +9,9 @@ pub fn seed(url: &str) -> u64 {
         .fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3))
 }
 
-/// The rank of a process for a show; the highest one serves it.
-pub fn score(show: ShowId, seed: u64) -> u64 {
-    let (high, low) = show.0.as_u64_pair();
+/// The rank of a process for a journal; the highest one serves it.
+pub fn score(journal: JournalId, seed: u64) -> u64 {
+    let (high, low) = journal.0.as_u64_pair();
     mix(mix(high ^ seed) ^ low)
 }
 

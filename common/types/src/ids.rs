@@ -4,8 +4,8 @@
 //! The text is canonical (one spelling for each id): lower-case base32hex, which preserves the order of the
 //! bytes.
 //! - Plain ids are a UUIDv7. Those created in a region end with its tag ([`RegionName::tag`]).
-//! - Ids of records in a show's journal ([`ReservationId`], …) contain the show's id, so that any gateway can
-//!   route them without a look-up: 6 bytes of milliseconds, 4 random bytes, 16 bytes of show id.
+//! - Ids of records in a journal ([`ReservationId`], …) contain the journal's id, so that any gateway can
+//!   route them without a look-up: 6 bytes of milliseconds, 4 random bytes, 16 bytes of journal id.
 
 use std::fmt;
 use std::marker::PhantomData;
@@ -139,7 +139,12 @@ macro_rules! id_text {
             }
         }
 
-        impl utoipa::ToSchema for $name {}
+        impl utoipa::ToSchema for $name {
+            fn name() -> std::borrow::Cow<'static, str> {
+                // The API has one schema for the ids of all journals.
+                if $prefix == JournalId::PREFIX { "ShowId" } else { stringify!($name) }.into()
+            }
+        }
     };
 }
 
@@ -183,13 +188,6 @@ macro_rules! regional_id {
         plain_id!($(#[$doc])* $name, $prefix);
 
         impl $name {
-            /// Creates an id whose home region is `home`.
-            pub fn new(home: &RegionName) -> Self {
-                let mut bytes = *crate::clock::uuid_v7().as_bytes();
-                bytes[14..].copy_from_slice(&home.tag());
-                Self::from_bytes(bytes)
-            }
-
             /// The tag of the home region; see [`RegionName::tag`].
             pub fn home_tag(&self) -> [u8; 2] {
                 let bytes = self.to_bytes();
@@ -203,32 +201,69 @@ macro_rules! regional_id {
     };
 }
 
-macro_rules! show_bound_id {
-    ($(#[$doc:meta])* $name:ident, $prefix:literal) => {
+/// The constructor of the regional ids that are not derived from another id.
+macro_rules! created_in_region {
+    ($($name:ident),+) => {$(
+        impl $name {
+            /// Creates an id whose home region is `home`.
+            pub fn new(home: &RegionName) -> Self {
+                let mut bytes = *crate::clock::uuid_v7().as_bytes();
+                bytes[14..].copy_from_slice(&home.tag());
+                Self::from_bytes(bytes)
+            }
+        }
+    )+};
+}
+
+macro_rules! journal_id {
+    ($(#[$doc:meta])* $name:ident) => {
+        regional_id!($(#[$doc])* $name, "shw");
+
+        impl $name {
+            /// Like a parsed id, the result may name nothing: a journal of another kind is not found under it.
+            pub fn unchecked(journal: JournalId) -> Self {
+                Self(journal.0)
+            }
+        }
+
+        impl From<$name> for JournalId {
+            fn from(id: $name) -> Self {
+                Self(id.0)
+            }
+        }
+    };
+}
+
+macro_rules! journal_bound_id {
+    ($(#[$doc:meta])* $name:ident, $prefix:literal, $journal:ident $(, $accessor:ident -> $typed:ident)?) => {
         $(#[$doc])*
         #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
         pub struct $name {
             /// 48 bits of milliseconds, 32 random bits.
             own: [u8; 10],
-            show: ShowId,
+            journal: JournalId,
         }
 
         impl $name {
             pub const PREFIX: &'static str = $prefix;
 
-            /// Creates an id within `show`. `random` distinguishes ids of the same millisecond.
-            pub fn new(show: ShowId, now: Timestamp, random: u32) -> Self {
+            /// Creates an id within `journal`. `random` distinguishes ids of the same millisecond.
+            pub fn new(journal: impl Into<$journal>, now: Timestamp, random: u32) -> Self {
                 let millis = u64::try_from(now.as_millisecond()).unwrap_or(0);
                 let mut own = [0; 10];
                 own[..6].copy_from_slice(&millis.to_be_bytes()[2..]);
                 own[6..].copy_from_slice(&random.to_be_bytes());
-                Self { own, show }
+                Self::within(journal.into(), own)
             }
 
-            /// The show whose journal contains the record.
-            pub fn show(&self) -> ShowId {
-                self.show
+            /// The journal that contains the record.
+            pub fn journal(&self) -> JournalId {
+                self.journal
             }
+
+            $(pub fn $accessor(&self) -> $typed {
+                $typed::unchecked(self.journal)
+            })?
 
             /// When the id was created, to the millisecond.
             pub fn created_at(&self) -> Timestamp {
@@ -237,42 +272,42 @@ macro_rules! show_bound_id {
                 Timestamp::from_millisecond(i64::from_be_bytes(millis)).unwrap_or(Timestamp::MAX)
             }
 
-            /// The part that is not the show's id. Tables with a column for the show store only this part.
+            /// The part that is not the journal's id. Tables with a column for the journal store only this part.
             pub fn own(&self) -> [u8; 10] {
                 self.own
             }
 
-            /// Restores the id from the show and [`Self::own`]; `None` if `own` has the wrong length.
-            pub fn of(show: ShowId, own: &[u8]) -> Option<Self> {
-                Some(Self { own: own.try_into().ok()?, show })
+            /// Restores the id from the journal and [`Self::own`]; `None` if `own` has the wrong length.
+            pub fn of(journal: impl Into<$journal>, own: &[u8]) -> Option<Self> {
+                Some(Self::within(journal.into(), own.try_into().ok()?))
             }
 
             fn to_bytes(self) -> [u8; 26] {
                 let mut bytes = [0; 26];
                 bytes[..10].copy_from_slice(&self.own);
-                bytes[10..].copy_from_slice(&self.show.to_bytes());
+                bytes[10..].copy_from_slice(&self.journal.to_bytes());
                 bytes
             }
 
             fn from_bytes(bytes: [u8; 26]) -> Self {
-                let (mut own, mut show) = ([0; 10], [0; 16]);
+                let (mut own, mut journal) = ([0; 10], [0; 16]);
                 own.copy_from_slice(&bytes[..10]);
-                show.copy_from_slice(&bytes[10..]);
-                Self { own, show: ShowId::from_bytes(show) }
+                journal.copy_from_slice(&bytes[10..]);
+                Self { own, journal: JournalId::from_bytes(journal) }
             }
         }
 
-        impl ShowBound for $name {
-            fn show(&self) -> ShowId {
-                self.show
+        impl JournalBound for $name {
+            fn journal(&self) -> JournalId {
+                self.journal
             }
 
             fn own(&self) -> [u8; 10] {
                 self.own
             }
 
-            fn within(show: ShowId, own: [u8; 10]) -> Self {
-                Self { own, show }
+            fn within(journal: impl Into<JournalId>, own: [u8; 10]) -> Self {
+                Self { own, journal: journal.into() }
             }
         }
 
@@ -280,16 +315,16 @@ macro_rules! show_bound_id {
     };
 }
 
-/// An id that contains its show's id. Collections of many ids of one show use this to store the show's id
+/// An id that contains its journal's id. Collections of many ids of one journal use this to store the journal's id
 /// once.
-pub trait ShowBound: Copy + fmt::Debug {
-    fn show(&self) -> ShowId;
+pub trait JournalBound: Copy + fmt::Debug {
+    fn journal(&self) -> JournalId;
 
-    /// The part that is not the show's id.
+    /// The part that is not the journal's id.
     fn own(&self) -> [u8; 10];
 
     /// Restores the id from its two parts.
-    fn within(show: ShowId, own: [u8; 10]) -> Self;
+    fn within(journal: impl Into<JournalId>, own: [u8; 10]) -> Self;
 }
 
 global_id!(/// An account of a person or a machine.
@@ -318,22 +353,31 @@ regional_id!(/// A hall of a cinema.
     HallId, "hal");
 regional_id!(/// A cashier's shift at the counter.
     ShiftId, "sft");
-regional_id!(/// A screening of a film in a hall.
-    ShowId, "shw");
-show_bound_id!(/// Seats of one show that are held or bought together.
-    ReservationId, "rsv");
-show_bound_id!(/// An attempt to pay for a reservation; also the provider's idempotency key.
-    PaymentId, "pay");
-show_bound_id!(/// A refund; also the provider's idempotency key.
-    RefundId, "ref");
-show_bound_id!(/// The right of one person to a seat.
-    TicketId, "tkt");
-show_bound_id!(/// A gift card or a voucher. Its journal is a book ([`CinemaId::book`]).
-    GiftCodeId, "gft");
-show_bound_id!(/// One use of a voucher in a show.
-    RedemptionId, "rdm");
-show_bound_id!(/// One sale at a till. Its journal is that of a business day ([`CinemaId::day`]).
-    BasketId, "bsk");
+regional_id!(/// A journal of any kind. It has the bytes and the text of the typed id that [`JournalId::kind`] returns.
+    JournalId, "shw");
+journal_id!(/// A screening of a film in a hall.
+    ShowId);
+journal_id!(/// A business day of a cinema.
+    DayId);
+journal_id!(/// A cinema's book of gift cards and vouchers.
+    BookId);
+journal_id!(/// The records of a cinema, or the posters of a region.
+    RecordsId);
+created_in_region!(CinemaId, HallId, ShiftId, ShowId);
+journal_bound_id!(/// An order: what is held or bought together.
+    ReservationId, "rsv", JournalId);
+journal_bound_id!(/// An attempt to pay for a reservation; also the provider's idempotency key.
+    PaymentId, "pay", JournalId);
+journal_bound_id!(/// A refund; also the provider's idempotency key.
+    RefundId, "ref", JournalId);
+journal_bound_id!(/// The right of one person to a seat.
+    TicketId, "tkt", JournalId, show -> ShowId);
+journal_bound_id!(/// A gift card or a voucher.
+    GiftCodeId, "gft", BookId, book -> BookId);
+journal_bound_id!(/// One use of a voucher in a show.
+    RedemptionId, "rdm", JournalId);
+journal_bound_id!(/// One sale at a till.
+    BasketId, "bsk", DayId, day -> DayId);
 
 impl CompanyId {
     /// The company that every platform has.
@@ -357,45 +401,38 @@ const BOOK_MARK: u8 = 0xf0;
 const DAY_VERSION: u8 = 0x80;
 const DAY_MILLIS: i64 = 86_400_000;
 
-/// What a journal is about. Every journal has a [`ShowId`], which tells its kind.
+/// What a journal is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum JournalKind {
-    Show,
-    Day(Date),
-    Book(CinemaId),
-    Cinema(CinemaId),
-    Posters,
+    Show(ShowId),
+    Day(DayId),
+    Book(BookId),
+    Records(RecordsId),
 }
 
 impl CinemaId {
     /// The journal of the cinema's gift cards and vouchers. Any region can derive it, even if the home region is lost.
-    pub fn book(self) -> ShowId {
-        self.marked(BOOK_MARK)
+    pub fn book(self) -> BookId {
+        BookId(with_mark(self.0, BOOK_MARK))
     }
 
     /// The journal of the cinema's records: its own data, halls, price card, till and shifts.
-    pub fn journal(self) -> ShowId {
-        self.marked(CINEMA_MARK)
+    pub fn records(self) -> RecordsId {
+        RecordsId(with_mark(self.0, CINEMA_MARK))
     }
 
     /// The journal of the cinema's baskets on a business day.
-    pub fn day(self, date: Date) -> ShowId {
+    pub fn day(self, date: Date) -> DayId {
         let millis = Offset::UTC.to_timestamp(date.into()).map_or(0, |at| at.as_millisecond().max(0));
         let mut bytes = self.to_bytes();
         bytes[6..14].copy_from_slice(&Sha256::digest(self.to_bytes())[..8]);
         bytes[..6].copy_from_slice(&millis.to_be_bytes()[2..]);
         bytes[6] = DAY_VERSION | (bytes[6] & 0x0f);
-        ShowId::from_bytes(bytes)
-    }
-
-    fn marked(self, mark: u8) -> ShowId {
-        let mut bytes = self.to_bytes();
-        bytes[0] = mark | (bytes[0] & 0x0f);
-        ShowId::from_bytes(bytes)
+        DayId::from_bytes(bytes)
     }
 }
 
-impl ShowId {
+impl RecordsId {
     /// The journal of a region's posters.
     pub fn posters(region: &RegionName) -> Self {
         let mut bytes = [0; 16];
@@ -404,64 +441,71 @@ impl ShowId {
         Self::from_bytes(bytes)
     }
 
-    pub fn kind(self) -> JournalKind {
-        let mut bytes = self.to_bytes();
-        let mark = bytes[0] & 0xf0;
-        bytes[0] ^= mark;
-        match mark {
-            POSTERS_MARK => JournalKind::Posters,
-            CINEMA_MARK => JournalKind::Cinema(CinemaId::from_bytes(bytes)),
-            BOOK_MARK => JournalKind::Book(CinemaId::from_bytes(bytes)),
-            _ => self.date().map_or(JournalKind::Show, JournalKind::Day),
-        }
+    /// `None` for the posters.
+    pub fn cinema(self) -> Option<CinemaId> {
+        (mark(self.0) == CINEMA_MARK).then(|| CinemaId(with_mark(self.0, 0)))
     }
+}
 
-    fn date(self) -> Option<Date> {
+impl BookId {
+    pub fn cinema(self) -> CinemaId {
+        CinemaId(with_mark(self.0, 0))
+    }
+}
+
+impl DayId {
+    /// `None` only for an id that [`CinemaId::day`] did not make.
+    pub fn date(self) -> Option<Date> {
         let millis = (self.0.as_u128() >> 80) as i64;
         if self.to_bytes()[6] & 0xf0 != DAY_VERSION || millis % DAY_MILLIS != 0 {
             return None;
         }
         Some(Offset::UTC.to_datetime(Timestamp::from_millisecond(millis).ok()?).date())
     }
+}
 
-    pub fn is_day(self) -> bool {
-        matches!(self.kind(), JournalKind::Day(_))
-    }
-
-    pub fn is_show(self) -> bool {
-        self.kind() == JournalKind::Show
-    }
-
-    pub fn is_book(self) -> bool {
-        matches!(self.kind(), JournalKind::Book(_))
-    }
-
-    pub fn holds_records(self) -> bool {
-        matches!(self.kind(), JournalKind::Cinema(_) | JournalKind::Posters)
+impl JournalId {
+    pub fn kind(self) -> JournalKind {
+        match mark(self.0) {
+            POSTERS_MARK | CINEMA_MARK => JournalKind::Records(RecordsId(self.0)),
+            BOOK_MARK => JournalKind::Book(BookId(self.0)),
+            _ if DayId(self.0).date().is_some() => JournalKind::Day(DayId(self.0)),
+            _ => JournalKind::Show(ShowId(self.0)),
+        }
     }
 }
 
-/// Extracts the show id from the text of an id that contains one (`shw_`, `rsv_`, `pay_`, `ref_`, `tkt_`, `gft_`).
-pub fn show_in(text: &str) -> Option<ShowId> {
+fn mark(id: Uuid) -> u8 {
+    id.as_bytes()[0] & 0xf0
+}
+
+fn with_mark(id: Uuid, mark: u8) -> Uuid {
+    let mut bytes = id.into_bytes();
+    bytes[0] = mark | (bytes[0] & 0x0f);
+    Uuid::from_bytes(bytes)
+}
+
+/// Extracts the journal's id from the text of an id that contains one (`shw_`, `rsv_`, `pay_`, `ref_`, `tkt_`, `gft_`).
+pub fn journal_in(text: &str) -> Option<JournalId> {
     match text.split_once('_')?.0 {
-        ShowId::PREFIX => text.parse().ok(),
-        ReservationId::PREFIX => text.parse().ok().map(|id: ReservationId| id.show()),
-        PaymentId::PREFIX => text.parse().ok().map(|id: PaymentId| id.show()),
-        RefundId::PREFIX => text.parse().ok().map(|id: RefundId| id.show()),
-        GiftCodeId::PREFIX => text.parse().ok().map(|id: GiftCodeId| id.show()),
-        TicketId::PREFIX => text.parse().ok().map(|id: TicketId| id.show()),
+        JournalId::PREFIX => text.parse().ok(),
+        ReservationId::PREFIX => text.parse().ok().map(|id: ReservationId| id.journal()),
+        PaymentId::PREFIX => text.parse().ok().map(|id: PaymentId| id.journal()),
+        RefundId::PREFIX => text.parse().ok().map(|id: RefundId| id.journal()),
+        GiftCodeId::PREFIX => text.parse().ok().map(|id: GiftCodeId| id.journal()),
+        TicketId::PREFIX => text.parse().ok().map(|id: TicketId| id.journal()),
         _ => None,
     }
 }
 
-/// Extracts the home region's tag from the text of an id that contains one: those of [`show_in`], `cin_`,
+/// Extracts the home region's tag from the text of an id that contains one: those of [`journal_in`], `cin_`,
 /// `hal_` and `sft_`.
 pub fn home_tag_in(text: &str) -> Option<[u8; 2]> {
     match text.split_once('_')?.0 {
         CinemaId::PREFIX => text.parse().ok().map(|id: CinemaId| id.home_tag()),
         HallId::PREFIX => text.parse().ok().map(|id: HallId| id.home_tag()),
         ShiftId::PREFIX => text.parse().ok().map(|id: ShiftId| id.home_tag()),
-        _ => show_in(text).map(|id| id.home_tag()),
+        _ => journal_in(text).map(|id| id.home_tag()),
     }
 }
 
@@ -483,7 +527,7 @@ mod tests {
         let newer = ReservationId::new(show, at(1_700_000_000_001), 0);
         assert!(older.to_string() < newer.to_string());
         assert_eq!(newer.created_at(), at(1_700_000_000_001));
-        assert_eq!(newer.to_string().parse::<ReservationId>().unwrap().show(), show);
+        assert_eq!(newer.to_string().parse::<ReservationId>().unwrap().journal(), show.into());
         assert_eq!(ReservationId::of(show, &newer.own()), Some(newer));
         assert_eq!(ReservationId::of(show, &[0; 9]), None);
     }
@@ -513,24 +557,36 @@ mod tests {
     #[test]
     fn the_id_of_a_journal_tells_its_kind_and_its_home() {
         let cinema = CinemaId::new(&eu());
+        let date = Date::constant(2026, 12, 31);
+        let (show, day, posters) = (ShowId::new(&eu()), cinema.day(date), RecordsId::posters(&eu()));
         for (id, kind) in [
-            (ShowId::new(&eu()), JournalKind::Show),
-            (cinema.book(), JournalKind::Book(cinema)),
-            (cinema.day(Date::constant(2026, 12, 31)), JournalKind::Day(Date::constant(2026, 12, 31))),
-            (cinema.journal(), JournalKind::Cinema(cinema)),
-            (ShowId::posters(&eu()), JournalKind::Posters),
+            (JournalId::from(show), JournalKind::Show(show)),
+            (cinema.book().into(), JournalKind::Book(cinema.book())),
+            (day.into(), JournalKind::Day(day)),
+            (cinema.records().into(), JournalKind::Records(cinema.records())),
+            (posters.into(), JournalKind::Records(posters)),
         ] {
             assert_eq!((id.kind(), id.is_home(&eu())), (kind, true));
         }
+        assert_eq!((day.date(), cinema.book().cinema()), (Some(date), cinema));
+        assert_eq!((cinema.records().cinema(), posters.cinema()), (Some(cinema), None));
     }
 
     #[test]
-    fn show_and_home_region_are_extracted_from_ids() {
+    fn the_ids_of_journals_share_their_text_and_their_schema() {
+        use utoipa::ToSchema;
+        let book = CinemaId::new(&eu()).book();
+        assert_eq!(book.to_string().parse(), Ok(JournalId::from(book)));
+        assert_eq!([JournalId::name(), DayId::name(), HallId::name()], ["ShowId", "ShowId", "HallId"]);
+    }
+
+    #[test]
+    fn journal_and_home_region_are_extracted_from_ids() {
         let show = ShowId::new(&eu());
         let ticket = TicketId::new(show, crate::clock::now(), 7);
-        assert_eq!(show_in(&ticket.to_string()), Some(show));
+        assert_eq!(journal_in(&ticket.to_string()), Some(show.into()));
         assert_eq!(home_tag_in(&ticket.to_string()), Some(eu().tag()));
         assert_eq!(home_tag_in(&HallId::new(&eu()).to_string()), Some(eu().tag()));
-        assert_eq!(show_in(&UserId::new().to_string()), None);
+        assert_eq!(journal_in(&UserId::new().to_string()), None);
     }
 }

@@ -6,7 +6,7 @@
 //! | 1 | |
 //! | 2 | terms of sale, exchanges, gift cards and vouchers; regions that join and leave |
 //! | 3 | rebuilding a lost registry; refunds by line, owed cash, vouchers that follow their order, more terms of sale |
-//! | 4 | limits on unpaid seats for each person; sealed ticket codes in waiting mails |
+//! | 4 | limits on unpaid seats for each person; sealed ticket codes in waiting mails; void tickets in imports; new codes after a corrected address; copies of films and paused schedules when a cinema changes company |
 
 /// The oldest version at which this program runs.
 pub const OLDEST: u32 = 1;
