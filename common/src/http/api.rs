@@ -31,6 +31,7 @@ pub fn guarded<S: Clone + Send + Sync + 'static>(
     let (router, mut document) = routes.split_for_parts();
     permissions.check_covers(&documented(&document))?;
     add_common_parts(&mut document, &permissions);
+    add_problem_content(&mut document);
     let guard = Arc::new(Guard { authority, permissions, limits: Limits::of(&mut document) });
     // As a route layer, so that unknown paths stay 404.
     Ok((router.route_layer(middleware::from_fn_with_state(guard, admit)), document))
@@ -125,6 +126,20 @@ fn complete_operation(operation: &mut Operation, permission: Permission, has_par
     for (code, description, applies) in standard {
         if applies && !operation.responses.responses.contains_key(code) {
             operation.responses.responses.insert(code.to_owned(), RefOr::T(problem(description)));
+        }
+    }
+}
+
+/// Gives every error response its content, so that a handler documents only the status and the description.
+pub fn add_problem_content(document: &mut OpenApi) {
+    let all = document.paths.paths.values_mut().flat_map(operations);
+    for operation in all.filter_map(|(_, operation)| operation.as_mut()) {
+        for (status, response) in &mut operation.responses.responses {
+            if let RefOr::T(response) = response
+                && status.starts_with(['4', '5'])
+            {
+                response.content = problem(&response.description).content;
+            }
         }
     }
 }

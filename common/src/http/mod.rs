@@ -13,7 +13,7 @@ mod request_body;
 mod routes;
 mod server;
 
-pub use api::{documented, guarded, problem};
+pub use api::{add_problem_content, documented, guarded, problem};
 pub use edge::{
     DEADLINE, Deadline, Edge, MAX_BODY_BYTES, REGION, REQUEST_ID, RequestContext, RequestId, STANDS_IN_FOR,
     TRACEPARENT, new_request_id, stop_signal, with_edge,

@@ -80,8 +80,7 @@ enum RegionResult<P> {
     ),
     responses(
         (status = 200, description = "From every region that answered", body = PageOfAllRegions),
-        (status = 403, description = "No region allows this to the caller",
-            body = common::problem::ProblemDetails, content_type = "application/problem+json"),
+        (status = 403, description = "No region allows this to the caller"),
     ),
     security(("bearer" = [])),
 )]
@@ -103,8 +102,7 @@ pub async fn reservations(
     params(Paging, ("region" = Option<RegionName>, Query, description = "Return only the items of this region")),
     responses(
         (status = 200, description = "From every region that answered", body = PageOfAllRegions),
-        (status = 403, description = "No region allows this to the caller",
-            body = common::problem::ProblemDetails, content_type = "application/problem+json"),
+        (status = 403, description = "No region allows this to the caller"),
     ),
     security(("bearer" = [])),
 )]
@@ -127,8 +125,7 @@ pub async fn payments(
     params(Paging, ("region" = Option<RegionName>, Query, description = "Only this region")),
     responses(
         (status = 200, description = "From every region that answered", body = PageOfAllRegions),
-        (status = 403, description = "No region allows this to the caller",
-            body = common::problem::ProblemDetails, content_type = "application/problem+json"),
+        (status = 403, description = "No region allows this to the caller"),
     ),
     security(("bearer" = [])),
 )]

@@ -102,7 +102,9 @@ pub async fn keep_fresh(app: &App, stop: &CancellationToken) {
 
 /// The document of the whole API, from the documents of the two services.
 pub fn document(global: Value, regional: Value, codes: &Catalogue) -> anyhow::Result<Value> {
-    Ok(merge::merge(serde_json::to_value(OwnApi::openapi())?, global, regional, codes))
+    let mut own = OwnApi::openapi();
+    common::http::add_problem_content(&mut own);
+    Ok(merge::merge(serde_json::to_value(own)?, global, regional, codes))
 }
 
 /// Merges only documents that differ from `merged_from`, because a merge costs as much as hundreds of requests.
