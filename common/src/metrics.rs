@@ -1,9 +1,43 @@
-//! Metrics that are computed when Prometheus reads them. So they are correct even if the task that would update them
-//! hangs or has ended.
+//! Creates and registers Prometheus metrics.
 
-use prometheus::Registry;
 use prometheus::core::{Collector, Desc};
 use prometheus::proto::MetricFamily;
+use prometheus::{
+    Histogram, HistogramOpts, IntCounter, IntCounterVec, IntGauge, IntGaugeVec, Opts, Registry, Result,
+};
+
+/// Adds each metric that it creates to the registry.
+pub struct Registrar<'a>(pub &'a Registry);
+
+impl Registrar<'_> {
+    pub fn register<M: Collector + Clone + 'static>(&self, metric: M) -> Result<M> {
+        match self.0.register(Box::new(metric.clone())) {
+            // In tests one process may run several services. Only the first one's metrics are exported then.
+            Ok(()) | Err(prometheus::Error::AlreadyReg) => Ok(metric),
+            Err(error) => Err(error),
+        }
+    }
+
+    pub fn counter(&self, name: &str, help: &str) -> Result<IntCounter> {
+        self.register(IntCounter::new(name, help)?)
+    }
+
+    pub fn counters(&self, name: &str, help: &str, labels: &[&str]) -> Result<IntCounterVec> {
+        self.register(IntCounterVec::new(Opts::new(name, help), labels)?)
+    }
+
+    pub fn gauge(&self, name: &str, help: &str) -> Result<IntGauge> {
+        self.register(IntGauge::new(name, help)?)
+    }
+
+    pub fn gauges(&self, name: &str, help: &str, labels: &[&str]) -> Result<IntGaugeVec> {
+        self.register(IntGaugeVec::new(Opts::new(name, help), labels)?)
+    }
+
+    pub fn histogram(&self, name: &str, help: &str, buckets: &[f64]) -> Result<Histogram> {
+        self.register(Histogram::with_opts(HistogramOpts::new(name, help).buckets(buckets.to_vec()))?)
+    }
+}
 
 struct Computed<M, F> {
     metric: M,
@@ -21,7 +55,8 @@ impl<M: Collector, F: Fn(&M) + Send + Sync> Collector for Computed<M, F> {
     }
 }
 
-/// Registers a metric, and calls `update` before each time that it is read.
+/// Registers a metric, and calls `update` before each time that it is read. So it is correct even if a task that would
+/// update it hangs or has ended.
 pub fn register_computed<M: Collector + 'static>(
     registry: &Registry,
     metric: M,

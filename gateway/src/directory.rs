@@ -1,8 +1,8 @@
 //! The services that the gateway can call: `global`, the regions, and the processes that each region has registered.
 //! It also probes whether each region answers and measures the round trip.
 //!
-//! All gateways send a show to the same process of the region that owns it (rendezvous hashing), so that this process
-//! keeps leading the show. That is an optimisation: the journal stays correct whichever process gets a request.
+//! All gateways send a journal to the same process of the region that owns it (rendezvous hashing), so that this process
+//! keeps leading the journal. That is an optimisation: the journal stays correct whichever process gets a request.
 
 use std::collections::HashMap;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
@@ -16,7 +16,7 @@ use common::config::one_or_list;
 use common::http::REGION;
 use common::rendezvous::{score, seed};
 use common::timeouts::AdaptiveTimeout;
-use common::{Problem, RegionName, ShowId};
+use common::{JournalId, Problem, RegionName};
 use futures::StreamExt;
 use futures::stream::FuturesUnordered;
 use http::uri::PathAndQuery;
@@ -37,7 +37,7 @@ const PROBE_TIMEOUT: Duration = Duration::from_secs(1);
 const PROBE_TIMEOUT_MAX: Duration = Duration::from_secs(8);
 /// A single failed probe is not enough, because it may be a short disturbance.
 const FAILED_PROBES_TO_BE_DOWN: u64 = 2;
-/// The pause after a change of the registry's copy. A snapshot of a million shows is a million changes, none of which
+/// The pause after a change of the registry's copy. A snapshot of a million journals is a million changes, none of which
 /// matters here: only the processes and the states of the regions do.
 const FOLLOW_PAUSE: Duration = Duration::from_millis(20);
 /// How often regions can be added, or get new addresses, during the life of this process.
@@ -58,7 +58,7 @@ pub struct Region {
     withdrawn: AtomicBool,
     /// Whether the registry lists it as down.
     down: AtomicBool,
-    /// Whether it is down, and other regions own all its shows.
+    /// Whether it is down, and other regions own all its journals.
     vacated: AtomicBool,
     lacks_copies: AtomicBool,
     /// Whether the region was removed, or has a newer entry.
@@ -113,7 +113,7 @@ impl Region {
         self.is_down() || self.failed_probes.load(Ordering::Relaxed) >= FAILED_PROBES_TO_BE_DOWN
     }
 
-    /// Whether it is down and other regions own all its shows, so that lists of sales are complete without it.
+    /// Whether it is down and other regions own all its journals, so that lists of sales are complete without it.
     pub fn is_vacated(&self) -> bool {
         self.is_down() && self.vacated.load(Ordering::Relaxed)
     }
@@ -207,16 +207,21 @@ impl Directory {
         }
     }
 
-    /// The region's process that serves the show: the highest-ranked one whose circuit breaker is closed, except
+    /// The region's process that serves the journal: the highest-ranked one whose circuit breaker is closed, except
     /// `avoid`, which has just failed. If there is none, the region's own address.
-    pub fn process_for(&self, region: &Region, show: ShowId, avoid: Option<&Arc<Upstream>>) -> Arc<Upstream> {
+    pub fn process_for(
+        &self,
+        region: &Region,
+        journal: JournalId,
+        avoid: Option<&Arc<Upstream>>,
+    ) -> Arc<Upstream> {
         let processes = self.processes.load();
         let candidates = processes.get(&region.name).map(Vec::as_slice).unwrap_or_default();
         let best = candidates
             .iter()
             .filter(|(_, process)| !avoid.is_some_and(|avoid| Arc::ptr_eq(avoid, process)))
             .filter(|(_, process)| !process.breaker.is_open())
-            .max_by_key(|(seed, _)| score(show, *seed));
+            .max_by_key(|(seed, _)| score(journal, *seed));
         best.map_or_else(|| region.upstream.clone(), |(_, process)| process.clone())
     }
 
@@ -252,7 +257,7 @@ impl Directory {
         }
     }
 
-    /// Updates [`Region::is_vacated`]. It scans the shows only while a region that is down still owns some.
+    /// Updates [`Region::is_vacated`]. It scans the journals only while a region that is down still owns some.
     pub fn find_vacated(&self, ownership: &Ownership) {
         for region in self.regions() {
             let is_vacated = region.is_vacated() || region.is_down() && ownership.owns_nothing(&region.name);
@@ -422,18 +427,20 @@ mod tests {
     }
 
     #[test]
-    fn shows_are_spread_evenly_and_only_those_of_a_removed_process_move() {
+    fn journals_are_spread_evenly_and_only_those_of_a_removed_process_move() {
         let seeds: Vec<u64> = (1..=5).map(|n| seed(&format!("http://10.0.0.{n}:8080"))).collect();
         let region: RegionName = "eu".parse().unwrap();
-        let shows: Vec<ShowId> = (0..20_000).map(|_| ShowId::new(&region)).collect();
-        let best =
-            |show: ShowId, seeds: &[u64]| seeds.iter().copied().max_by_key(|s| score(show, *s)).unwrap();
+        let journals: Vec<JournalId> =
+            (0..20_000).map(|_| JournalId::from(common::ShowId::new(&region))).collect();
+        let best = |journal: JournalId, seeds: &[u64]| {
+            seeds.iter().copied().max_by_key(|s| score(journal, *s)).unwrap()
+        };
         for seed in &seeds {
-            let share = shows.iter().filter(|show| best(**show, &seeds) == *seed).count();
+            let share = journals.iter().filter(|journal| best(**journal, &seeds) == *seed).count();
             assert!((3_600..=4_400).contains(&share), "{share} of 20000");
         }
-        for show in shows {
-            let (before, after) = (best(show, &seeds), best(show, &seeds[1..]));
+        for journal in journals {
+            let (before, after) = (best(journal, &seeds), best(journal, &seeds[1..]));
             assert!(after == before || before == seeds[0]);
         }
     }

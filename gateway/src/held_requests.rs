@@ -1,4 +1,4 @@
-//! Limits the requests that are held while their show changes its owner, by number and by the total size of their
+//! Limits the requests that are held while their journal changes its owner, by number and by the total size of their
 //! bodies. Further requests get a 503.
 
 use common::Problem;

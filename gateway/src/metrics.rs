@@ -1,11 +1,7 @@
 //! The gateway's own metrics, in addition to the HTTP metrics that all services have.
 
-use prometheus::{Gauge, GaugeVec, IntCounter, IntCounterVec, IntGauge, IntGaugeVec, Registry};
-use prometheus::{
-    register_gauge_vec_with_registry, register_gauge_with_registry, register_int_counter_vec_with_registry,
-    register_int_counter_with_registry, register_int_gauge_vec_with_registry,
-    register_int_gauge_with_registry,
-};
+use common::metrics::Registrar;
+use prometheus::{Gauge, GaugeVec, IntCounter, IntCounterVec, IntGauge, IntGaugeVec, Opts, Registry};
 
 use crate::routes::{Class, Lane};
 
@@ -59,126 +55,79 @@ pub struct Metrics {
 impl Metrics {
     /// Registers the metrics. Call it once for a registry.
     pub fn register(registry: &Registry) -> anyhow::Result<Self> {
+        let new = Registrar(registry);
         let metrics = Self {
-            upstream_requests: register_int_counter_vec_with_registry!(
+            upstream_requests: new.counters(
                 "marquee_gateway_upstream_requests_total",
                 "Attempts to call a service, by region (or global) and result.",
-                &["target_region", "result"],
-                registry
-            )?,
-            reroutes: register_int_counter_with_registry!(
+                &["target_region", "result"])?,
+            reroutes: new.counter(
                 "marquee_gateway_reroutes_total",
-                "Requests redirected because the region that received them did not own the show.",
-                registry
-            )?,
-            resumed: register_int_counter_with_registry!(
+                "Requests redirected because the region that received them did not own the show.")?,
+            resumed: new.counter(
                 "marquee_gateway_streams_resumed_total",
-                "Seat-map event streams resumed at another process.",
-                registry
-            )?,
-            watchers: register_int_gauge_with_registry!(
+                "Seat-map event streams resumed at another process.")?,
+            watchers: new.gauge(
                 "marquee_gateway_watchers",
-                "Clients that receive a shared seat-map event stream.",
-                registry
-            )?,
-            watchers_dropped: register_int_counter_with_registry!(
+                "Clients that receive a shared seat-map event stream.")?,
+            watchers_dropped: new.counter(
                 "marquee_gateway_watchers_dropped_total",
-                "Clients disconnected from a shared stream because they read too slowly.",
-                registry
-            )?,
-            retries: register_int_counter_with_registry!(
+                "Clients disconnected from a shared stream because they read too slowly.")?,
+            retries: new.counter(
                 "marquee_gateway_retries_total",
-                "Attempts repeated after a failure.",
-                registry
-            )?,
-            limited: register_int_counter_vec_with_registry!(
+                "Attempts repeated after a failure.")?,
+            limited: new.counters(
                 "marquee_rate_limited_total",
                 "Requests rejected with 429, by class.",
-                &["class"],
-                registry
-            )?,
-            limit_fallback: register_int_counter_with_registry!(
+                &["class"])?,
+            limit_fallback: new.counter(
                 "marquee_rate_limit_fallback_total",
-                "Rate-limit decisions made in the process because Redis did not answer.",
-                registry
-            )?,
-            redis_commands: register_int_counter_vec_with_registry!(
+                "Rate-limit decisions made in the process because Redis did not answer.")?,
+            redis_commands: new.counters(
                 "marquee_redis_commands_total",
                 "Commands sent to Redis, by result.",
-                &["result"],
-                registry
-            )?,
-            redis_up: register_int_gauge_with_registry!(
+                &["result"])?,
+            redis_up: new.gauge(
                 "marquee_gateway_redis_up",
-                "1 when Redis answered the last command.",
-                registry
-            )?,
-            feed_up: register_int_gauge_with_registry!(
+                "1 when Redis answered the last command.")?,
+            feed_up: new.gauge(
                 "marquee_gateway_feed_up",
-                "1 while the feed is connected.",
-                registry
-            )?,
-            region_up: register_int_gauge_vec_with_registry!(
+                "1 while the feed is connected.")?,
+            region_up: new.gauges(
                 "marquee_gateway_region_up",
                 "1 when the region's service answered the last probe.",
-                &["target_region"],
-                registry
-            )?,
-            connections: register_int_gauge_with_registry!(
+                &["target_region"])?,
+            connections: new.gauge(
                 "marquee_gateway_connections",
-                "Open client connections.",
-                registry
-            )?,
-            connections_refused: register_int_counter_with_registry!(
+                "Open client connections.")?,
+            connections_refused: new.counter(
                 "marquee_gateway_connections_refused_total",
-                "Connections closed immediately because the limit was reached.",
-                registry
-            )?,
-            malformed: register_int_counter_vec_with_registry!(
+                "Connections closed immediately because the limit was reached.")?,
+            malformed: new.counters(
                 "marquee_gateway_malformed_total",
                 "Malformed requests, rejected before routing.",
-                &["form"],
-                registry
-            )?,
-            shed: register_int_counter_vec_with_registry!(
+                &["form"])?,
+            shed: new.counters(
                 "marquee_gateway_shed_total",
                 "Requests rejected because the queue of a process was overloaded, by lane.",
-                &["lane"],
-                registry
-            )?,
-            shed_by_lag: register_int_counter_vec_with_registry!(
+                &["lane"])?,
+            shed_by_lag: new.counters(
                 "marquee_gateway_shed_by_lag_total",
                 "Requests rejected because of the gateway's own lag, by lane.",
-                &["lane"],
-                registry
-            )?,
-            lag: register_gauge_with_registry!(
-                "marquee_gateway_lag_seconds",
-                "Scheduling lag of the gateway's slowest worker: the minimum over the last quarter of a second.",
-                registry
-            )?,
-            lanes_refused: register_gauge_with_registry!(
-                "marquee_gateway_lanes_refused",
-                "How many lanes are rejected because of the gateway's own lag, lowest priority first.",
-                registry
-            )?,
-            ejections: register_int_counter_vec_with_registry!(
+                &["lane"])?,
+            lag: new.register(Gauge::new("marquee_gateway_lag_seconds",
+                "Scheduling lag of the gateway's slowest worker: the minimum over the last quarter of a second.")?)?,
+            lanes_refused: new.register(Gauge::new("marquee_gateway_lanes_refused",
+                "How many lanes are rejected because of the gateway's own lag, lowest priority first.")?)?,
+            ejections: new.counters(
                 "marquee_gateway_ejections_total",
                 "How often the circuit breaker of a process opened.",
-                &["target_region"],
-                registry
-            )?,
-            held: register_int_counter_with_registry!(
+                &["target_region"])?,
+            held: new.counter(
                 "marquee_gateway_held_total",
-                "Requests held while a show changed its owner.",
-                registry
-            )?,
-            round_trip: register_gauge_vec_with_registry!(
-                "marquee_gateway_round_trip_seconds",
-                "Round-trip time to a region's service: the best of the recent probes.",
-                &["target_region"],
-                registry
-            )?,
+                "Requests held while a show changed its owner.")?,
+            round_trip: new.register(GaugeVec::new(Opts::new("marquee_gateway_round_trip_seconds",
+                "Round-trip time to a region's service: the best of the recent probes."), &["target_region"])?)?,
         };
         // Initialised to 0, so that a rate over these counters exists before their first event.
         for lane in Lane::ALL {

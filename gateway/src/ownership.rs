@@ -1,9 +1,9 @@
-//! Which region owns a show. This is the only module that talks to the ownership registry.
+//! Which region owns a journal. This is the only module that talks to the ownership registry.
 
 use common::authz::region_token::RegionKeys;
 use common::tls::Tls;
-use common::{RegionName, ShowId};
-use raft::client::{PlatformRecord, RegionState, RegistryClient, RegistryView, SessionRecord, ShowRecord};
+use common::{JournalId, RegionName};
+use raft::client::{JournalRecord, PlatformRecord, RegionState, RegistryClient, RegistryView, SessionRecord};
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
@@ -22,23 +22,23 @@ impl Ownership {
         Ok(Self(RegistryClient::new(voters, tls)?.watch_from(region, stop)))
     }
 
-    pub fn owner(&self, show: ShowId) -> Option<RegionName> {
-        self.0.show(show).map(|record| record.owner)
+    pub fn owner(&self, journal: JournalId) -> Option<RegionName> {
+        self.0.journal(journal).map(|record| record.owner)
     }
 
-    /// The regions that keep a copy of the show's journal, including its owner.
-    pub fn replicas(&self, show: ShowId) -> Vec<RegionName> {
-        self.0.show(show).map(|record| record.replicas).unwrap_or_default()
+    /// The regions that keep a copy of the journal, including its owner.
+    pub fn replicas(&self, journal: JournalId) -> Vec<RegionName> {
+        self.0.journal(journal).map(|record| record.replicas).unwrap_or_default()
     }
 
-    pub fn epoch(&self, show: ShowId) -> Option<u64> {
-        self.0.show(show).map(|record| record.epoch)
+    pub fn epoch(&self, journal: JournalId) -> Option<u64> {
+        self.0.journal(journal).map(|record| record.epoch)
     }
 
     /// Records the owner that a region named in a 421, unless the local copy has a newer epoch.
-    pub fn learn(&self, show: ShowId, home: RegionName, owner: RegionName, epoch: u64) {
-        let replicas = self.replicas(show);
-        self.0.note(ShowRecord { id: show, home, owner, epoch, replicas, prior: Vec::new() });
+    pub fn learn(&self, journal: JournalId, home: RegionName, owner: RegionName, epoch: u64) {
+        let replicas = self.replicas(journal);
+        self.0.note(JournalRecord { id: journal, home, owner, epoch, replicas, prior: Vec::new() });
     }
 
     /// The region's state in the registry. `None`: the registry does not contain the region.
@@ -51,14 +51,14 @@ impl Ownership {
         self.0.version()
     }
 
-    /// Scans all shows.
+    /// Scans all journals.
     pub fn owns_nothing(&self, region: &RegionName) -> bool {
         self.0.counts().get(region).is_none_or(|counts| counts.owned == 0)
     }
 
-    /// Whether the region is no replica of some journal. Scans all shows.
+    /// Whether the region is no replica of some journal. Scans all journals.
     pub fn lacks_copies(&self, region: &RegionName) -> bool {
-        // Counted first, so that a show that is created meanwhile does not look missing.
+        // Counted first, so that a journal that is created meanwhile does not look missing.
         let all = self.0.len();
         self.0.replica_counts(region).replicated < all
     }

@@ -1,5 +1,5 @@
 //! The routing table: for each public path, the service that handles it and every other fact that the gateway needs
-//! about the route (rate-limit class, how the body is forwarded, whether a copy of the show may answer).
+//! about the route (rate-limit class, how the body is forwarded, whether a copy of the journal may answer).
 //!
 //! The first row whose pattern and method match applies, so within one path the rows for `GET` precede the row for
 //! any method. A new sub-path of a service needs no row where its prefix ends in `{*rest}`; only a path with its own
@@ -18,8 +18,8 @@ pub enum Target {
     /// The home region of the cinema, hall, shift or region in the path, else of `cinema_id`, `hall_id` or `showing_in` in
     /// the query, else the caller's region. While it is away, [another one answers](crate::stand_in).
     Home,
-    /// The region that owns the show whose id the path contains.
-    Show,
+    /// The region that owns the journal whose id the path contains.
+    Journal,
     /// The gateway itself.
     Gateway,
 }
@@ -137,7 +137,7 @@ pub struct Route {
     /// The class of all other methods.
     write_class: Class,
     pub body: BodyRule,
-    /// Whether any region that keeps a copy of the show may answer reads.
+    /// Whether any region that keeps a copy of the journal may answer reads.
     pub has_copies: bool,
     /// How a `GET` with `near` is answered, unless the caller requests a region.
     pub near: Near,
@@ -211,7 +211,7 @@ impl Route {
     }
 
     /// Whether the call at `path` accepts an `Idempotency-Key` without requiring one. The gateway generates the key
-    /// where the caller sent none, so that the outcome can be settled when the show changes its owner during the
+    /// where the caller sent none, so that the outcome can be settled when the journal changes its owner during the
     /// call.
     pub fn takes_optional_key(&self, method: &Method, path: &str) -> bool {
         let mut after_kind = path.splitn(5, '/').skip(3);
@@ -222,7 +222,7 @@ impl Route {
 }
 
 use Class::{Auth, Report, Sell};
-use Target::{Gateway, Global, Home, Region, Show};
+use Target::{Gateway, Global, Home, Journal, Region};
 
 const TABLE: &[Route] = &[
     // Accounts, sessions and policy: one service for all regions.
@@ -289,14 +289,14 @@ const TABLE: &[Route] = &[
     any("/v1/halls", Home),
     any("/v1/halls/{id}", Home),
     any("/v1/halls/{id}/{*rest}", Home),
-    // A show and everything that belongs to it: the region that owns the show.
+    // A journal and everything that belongs to it: the region that owns the journal.
     any("/v1/shows", Home).near(Near::NearestRegion),
-    any("/v1/shows/{id}", Show).copies(),
-    any("/v1/shows/{id}/seats", Show).copies(),
-    any("/v1/shows/{id}/seats/events", Show).event_stream(),
-    any("/v1/shows/{id}/reservations", Show).reads(Report).writes(Sell),
-    any("/v1/shows/{id}/check-ins", Show).writes(Sell),
-    any("/v1/shows/{id}/{*rest}", Show).optional_keys(&[
+    any("/v1/shows/{id}", Journal).copies(),
+    any("/v1/shows/{id}/seats", Journal).copies(),
+    any("/v1/shows/{id}/seats/events", Journal).event_stream(),
+    any("/v1/shows/{id}/reservations", Journal).reads(Report).writes(Sell),
+    any("/v1/shows/{id}/check-ins", Journal).writes(Sell),
+    any("/v1/shows/{id}/{*rest}", Journal).optional_keys(&[
         ("POST", "cancel"),
         ("POST", "blocks"),
         ("POST", "change-hall"),
@@ -305,31 +305,31 @@ const TABLE: &[Route] = &[
     get("/v1/reservations", Gateway),
     any("/v1/reservations", Region).writes(Sell),
     any("/v1/reservations/search", Region).writes(Class::Search).post(Post::SearchAllRegions),
-    any("/v1/reservations/{id}", Show).writes(Sell).optional_keys(&[("PATCH", "")]),
-    any("/v1/reservations/{id}/payments", Show).writes(Sell),
-    any("/v1/reservations/{id}/exchange", Show).writes(Sell),
-    any("/v1/reservations/{id}/cancel", Show).writes(Sell).optional_keys(&[("POST", "cancel")]),
-    any("/v1/reservations/{id}/{*rest}", Show).writes(Sell).optional_keys(&[
+    any("/v1/reservations/{id}", Journal).writes(Sell).optional_keys(&[("PATCH", "")]),
+    any("/v1/reservations/{id}/payments", Journal).writes(Sell),
+    any("/v1/reservations/{id}/exchange", Journal).writes(Sell),
+    any("/v1/reservations/{id}/cancel", Journal).writes(Sell).optional_keys(&[("POST", "cancel")]),
+    any("/v1/reservations/{id}/{*rest}", Journal).writes(Sell).optional_keys(&[
         ("POST", "moves"),
         ("POST", "confirmation"),
         ("POST", "handout"),
     ]),
     get("/v1/payments", Gateway).reads(Report),
     any("/v1/payments", Region).reads(Report).writes(Sell),
-    any("/v1/payments/{id}", Show).writes(Sell),
-    any("/v1/payments/{id}/refunds", Show).writes(Sell),
-    any("/v1/payments/{id}/{*rest}", Show).writes(Sell),
+    any("/v1/payments/{id}", Journal).writes(Sell),
+    any("/v1/payments/{id}/refunds", Journal).writes(Sell),
+    any("/v1/payments/{id}/{*rest}", Journal).writes(Sell),
     get("/v1/owed-money", Gateway).reads(Report),
     any("/v1/owed-money", Region),
     any("/v1/payouts", Region).reads(Report),
     any("/v1/payout-lines", Region).reads(Report),
     // Any region reaches a book, also while the cinema's home region is lost.
     any("/v1/gift-codes/lookup", Region),
-    any("/v1/gift-codes/{id}/block", Show),
-    any("/v1/gift-codes/{id}/reverse", Show),
+    any("/v1/gift-codes/{id}/block", Journal),
+    any("/v1/gift-codes/{id}/reverse", Journal),
     any("/v1/tickets/keys", Region),
-    any("/v1/tickets/{id}", Show),
-    any("/v1/tickets/{id}/{*rest}", Show),
+    any("/v1/tickets/{id}", Journal),
+    any("/v1/tickets/{id}/{*rest}", Journal),
     // Payment providers report the outcome of payments here, so these calls are part of selling.
     any("/v1/webhooks/{*rest}", Region).writes(Sell),
     // For operators: any region answers for the whole platform.
@@ -484,14 +484,14 @@ mod tests {
             (Method::POST, "/v1/cinemas", Some(Region)),
             (Method::PUT, "/v1/halls/{id}/layout", Some(Home)),
             (Method::GET, "/v1/shows", Some(Home)),
-            (Method::GET, "/v1/shows/{id}/seats/events", Some(Show)),
+            (Method::GET, "/v1/shows/{id}/seats/events", Some(Journal)),
             (Method::GET, "/v1/reservations", Some(Gateway)),
-            (Method::GET, "/v1/reservations/{id}", Some(Show)),
+            (Method::GET, "/v1/reservations/{id}", Some(Journal)),
             (Method::GET, "/v1/payments", Some(Gateway)),
             (Method::GET, "/v1/tickets/keys", Some(Region)),
-            (Method::GET, "/v1/tickets/{id}", Some(Show)),
+            (Method::GET, "/v1/tickets/{id}", Some(Journal)),
             (Method::POST, "/v1/webhooks/payments/{provider}", Some(Region)),
-            (Method::POST, "/v1/shows/{id}/moves", Some(Show)),
+            (Method::POST, "/v1/shows/{id}/moves", Some(Journal)),
             (Method::GET, "/v1/cluster", Some(Region)),
             (Method::POST, "/v1/regions/{name}/drain", Some(Region)),
             (Method::POST, "/v1/regions", None),

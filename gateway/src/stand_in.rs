@@ -107,7 +107,7 @@ impl Home {
             return None;
         }
         // A cinema without a journal has no replicas: they would call it unknown.
-        let replicas = self.cinema.map(|cinema| app.ownership.replicas(cinema.journal()));
+        let replicas = self.cinema.map(|cinema| app.ownership.replicas(cinema.records().into()));
         let regions = [app.directory.own_region()].into_iter().chain(app.directory.regions());
         let able = regions.filter(|region| {
             let name = &region.name;

@@ -1,13 +1,13 @@
-//! The memory that a gateway's copy of the ownership registry uses: 66 bytes per show were measured, so 66 MB for a
+//! The memory that a gateway's copy of the ownership registry uses: 66 bytes per journal were measured, so 66 MB for a
 //! million.
 #![allow(clippy::unwrap_used, reason = "a test may fail by panicking")]
 
-use common::{RegionName, ShowId};
-use raft::client::{RegistryView, ShowRecord};
+use common::{JournalId, RegionName};
+use raft::client::{JournalRecord, RegistryView};
 
-/// A million shows use as many bytes each, but the test would take five times as long.
-const SHOWS: usize = 200_000;
-const MAX_BYTES_PER_SHOW: usize = 80;
+/// A million journals use as many bytes each, but the test would take five times as long.
+const JOURNALS: usize = 200_000;
+const MAX_BYTES_PER_JOURNAL: usize = 80;
 
 /// The resident memory of this process, in bytes.
 fn resident_bytes() -> usize {
@@ -17,11 +17,11 @@ fn resident_bytes() -> usize {
 }
 
 #[test]
-fn a_show_uses_less_than_a_hundred_bytes() {
+fn a_journal_uses_less_than_a_hundred_bytes() {
     let regions: Vec<RegionName> = ["eu", "us", "ap"].iter().map(|name| name.parse().unwrap()).collect();
     let view = RegistryView::default();
-    let record = |n: usize, epoch| ShowRecord {
-        id: ShowId::new(&regions[n % 3]),
+    let record = |n: usize, epoch| JournalRecord {
+        id: JournalId::from(common::ShowId::new(&regions[n % 3])),
         home: regions[n % 3].clone(),
         owner: regions[n % 3].clone(),
         epoch,
@@ -30,21 +30,21 @@ fn a_show_uses_less_than_a_hundred_bytes() {
     };
     let before = resident_bytes();
     let mut moved = None;
-    for n in 0..SHOWS {
+    for n in 0..JOURNALS {
         let mut record = record(n, 1);
         view.note(record.clone());
         if n % 100 == 0 {
-            // A show that changes its owner must not use more memory.
+            // A journal that changes its owner must not use more memory.
             record.epoch = 2;
             record.owner = regions[(n + 1) % 3].clone();
             view.note(record.clone());
             moved = Some(record);
         }
     }
-    assert_eq!(view.len(), SHOWS);
+    assert_eq!(view.len(), JOURNALS);
     let moved = moved.unwrap();
-    assert_eq!(view.show(moved.id), Some(moved));
-    let per_show = (resident_bytes() - before) / SHOWS;
-    println!("{per_show} bytes per show");
-    assert!((16..=MAX_BYTES_PER_SHOW).contains(&per_show), "{per_show} bytes per show");
+    assert_eq!(view.journal(moved.id), Some(moved));
+    let per_journal = (resident_bytes() - before) / JOURNALS;
+    println!("{per_journal} bytes per show");
+    assert!((16..=MAX_BYTES_PER_JOURNAL).contains(&per_journal), "{per_journal} bytes per show");
 }

@@ -96,7 +96,7 @@ async fn the_service_becomes_ready_routes_by_the_registry_and_stops_gracefully()
     // The registry contains one show, whose home is `eu` and whose owner is `us`. The region `us` is draining.
     let registry = FakeRegistry::default();
     registry.region("us", "draining");
-    registry.show(show, "us", 2, &["eu", "us"]);
+    registry.journal(show, "us", 2, &["eu", "us"]);
     let incoming = TcpListenerStream::new(TcpListener::bind(grpc).await.unwrap());
     tokio::spawn(
         tonic::transport::Server::builder()

@@ -1,10 +1,10 @@
 //! Measures commands per second and their p99 latency for three voters and for three etcd nodes, alternating
 //! on the same machine: `figures [--rounds N] [--seconds S] [--clients 1,16,64] [--etcd PROGRAM]`;
 //! `scripts/bench-registry` runs it. With `--memory 100000,1000000` it measures the memory and disk space
-//! that the voters take with these numbers of shows, each registered by its own command.
+//! that the voters take with these numbers of journals, each registered by its own command.
 //!
 //! Voters and etcd nodes are separate processes that flush their logs. Each client waits for its response and
-//! calls the leader directly. A command registers a show; an etcd put stores as many bytes.
+//! calls the leader directly. A command registers a journal; an etcd put stores as many bytes.
 
 #![allow(clippy::print_stdout, reason = "its output is for people")]
 #![allow(clippy::unwrap_used, reason = "a measurement may fail by panicking")]
@@ -15,7 +15,7 @@ use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
 use common::tls::Tls;
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use futures::{StreamExt, stream};
 use raft::client::RegistryClient;
 use raft::{Config, Peer};
@@ -224,7 +224,7 @@ async fn main() {
                 let registry = registry.clone();
                 async move {
                     let home: RegionName = REGIONS[0].parse().unwrap();
-                    registry.create_show(ShowId::new(&home), &home).await.is_ok()
+                    registry.create_journal(JournalId::from(common::ShowId::new(&home)), &home).await.is_ok()
                 }
             };
             ours.push(measure(count, seconds, one).await);
@@ -233,7 +233,7 @@ async fn main() {
                     let channel = channel.clone();
                     async move {
                         let home: RegionName = REGIONS[0].parse().unwrap();
-                        let key = ShowId::new(&home).to_string().into_bytes();
+                        let key = JournalId::from(common::ShowId::new(&home)).to_string().into_bytes();
                         let put = etcd::Put { key, value: vec![b'x'; 64] };
                         unary::<_, etcd::Nothing>(&channel, "/etcdserverpb.KV/Put", put).await.is_ok()
                     }
@@ -254,14 +254,14 @@ async fn main() {
         let ratio = rate / other;
         println!("{count:>7}  {rate:>13.0} {p99:>8.2}  {other:>13.0} {other_p99:>8.2}  {ratio:>6.2}");
     }
-    for shows in argument("--memory", "").split(',').filter(|of| !of.is_empty()) {
-        grow(&registry, shows.parse().unwrap()).await;
+    for journals in argument("--memory", "").split(',').filter(|of| !of.is_empty()) {
+        grow(&registry, journals.parse().unwrap()).await;
         // Waits for the last snapshot and the purge of the log.
         tokio::time::sleep(Duration::from_secs(5)).await;
         let each = voters.0.iter().map(|voter| format!("{:.0}", resident_mib(voter.id())));
         let disk = REGIONS.map(|region| disk_mib(&dir.path().join(region))).map(|mib| format!("{mib:.0}"));
         println!(
-            "{shows} shows: voters take {} MiB of memory and {} of disk",
+            "{journals} shows: voters take {} MiB of memory and {} of disk",
             each.collect::<Vec<_>>().join(", "),
             disk.join(", ")
         );
@@ -269,18 +269,18 @@ async fn main() {
     drop((voters, nodes));
 }
 
-/// Registers shows until their number is `shows`.
-async fn grow(registry: &RegistryClient, shows: u64) {
+/// Registers journals until their number is `journals`.
+async fn grow(registry: &RegistryClient, journals: u64) {
     let known = registry.leader_status().await.unwrap().shows;
-    let bar = indicatif::ProgressBar::new(shows).with_position(known);
+    let bar = indicatif::ProgressBar::new(journals).with_position(known);
     bar.set_style(
         indicatif::ProgressStyle::with_template("{wide_bar} {pos}/{len} shows, {eta} left").unwrap(),
     );
     let homes: Vec<RegionName> = REGIONS.iter().map(|region| region.parse().unwrap()).collect();
-    let made = stream::iter(known..shows).map(|no| {
+    let made = stream::iter(known..journals).map(|no| {
         let (home, bar) = (homes[no as usize % homes.len()].clone(), bar.clone());
         async move {
-            registry.create_show(ShowId::new(&home), &home).await.unwrap();
+            registry.create_journal(JournalId::from(common::ShowId::new(&home)), &home).await.unwrap();
             bar.inc(1);
         }
     });

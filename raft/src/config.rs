@@ -70,7 +70,7 @@ pub struct Config {
 pub struct LivenessConfig {
     /// For a process whose region has other processes that send heartbeats.
     pub session_timeout_ms: u64,
-    /// For a region none of whose processes reports that its Postgres accepts writes; then its shows move to
+    /// For a region none of whose processes reports that its Postgres accepts writes; then its journals move to
     /// other regions. Counted from the new leader's election, but for the previous leader's region from that
     /// leader's last message.
     pub region_timeout_ms: u64,
@@ -86,7 +86,7 @@ impl Default for LivenessConfig {
     }
 }
 
-/// Shows that the registry moves automatically.
+/// Journals that the registry moves automatically.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct MovesConfig {
@@ -94,7 +94,7 @@ pub struct MovesConfig {
     pub drain_per_sec: u32,
     /// Moves back to home regions; 0 disables them.
     pub home_per_sec: u32,
-    /// How long a region must be healthy without a break before its shows move home.
+    /// How long a region must be healthy without a break before its journals move home.
     pub home_after_ms: u64,
 }
 

@@ -56,7 +56,7 @@ impl Exits {
     pub fn has_exited(&self, session: u64, now: BootTime) -> bool {
         let Some(evidence) = self.0.get(&session) else { return false };
         let Some((since, count)) = evidence.refusals else { return false };
-        // Without a survivor the whole platform is stopping, and no show should move.
+        // Without a survivor the whole platform is stopping, and no journal should move.
         let survives =
             |other: &Evidence| other.refusals.is_none() && other.last_heartbeat.is_some_and(|at| at > since);
         count >= REFUSALS_MIN

@@ -1,7 +1,7 @@
 //! Decides from heartbeats which processes and regions are lost or healthy again, and returns the commands
 //! that follow. Pure: the time is an argument. Only the registry's leader calls it and executes the commands.
 //!
-//! Clocks decide only *when* a show changes its owner, never whether a write counts. A wrong decision costs a
+//! Clocks decide only *when* a journal changes its owner, never whether a write counts. A wrong decision costs a
 //! pause and no ticket: a region that is declared down while it runs finds its ballots refused. So the rules
 //! aim at few changes:
 //! - While no region at all sends heartbeats, none is declared down: either this voter is cut off, or the
@@ -242,7 +242,7 @@ impl LivenessTracker {
     fn region_changes(&self, registry: &Registry, now: BootTime) -> Vec<Command> {
         let is_healthy = |region: &RegionName| self.is_healthy(region, now);
         // Regions catch up from those that are up. When the last of those is lost, waiting for that would never end.
-        // The new leader of each show fetches what it lacks from a majority.
+        // The new leader of each journal fetches what it lacks from a majority.
         let mut up = registry.regions().filter(|region| region.state == RegionState::Up).peekable();
         let all_up_are_lost = up.peek().is_some() && up.all(|region| self.is_region_lost(&region.name, now));
         let change = |region: &RegionRecord| {
@@ -253,7 +253,7 @@ impl LivenessTracker {
                 let is_needed = all_up_are_lost && !region.given_up && is_healthy(&name);
                 return (steady || is_needed).then_some(Command::RegionUp { region: name });
             }
-            // Without a healthy region to take over, the shows stay where they are.
+            // Without a healthy region to take over, the journals stay where they are.
             let mut others_up = registry.regions().filter(|r| r.name != name && r.state == RegionState::Up);
             let lost = self.is_region_lost(&name, now) && others_up.any(|other| is_healthy(&other.name));
             lost.then_some(Command::RegionDown { region: name })
@@ -585,7 +585,7 @@ mod tests {
     }
 
     #[test]
-    fn the_last_healthy_region_keeps_its_shows() {
+    fn the_last_healthy_region_keeps_its_journals() {
         let (mut simulation, sessions) = three_regions();
         let alive = all(sessions, HEALTHY);
         simulation.pass(8_000, &alive[..1]);

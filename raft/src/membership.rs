@@ -18,7 +18,7 @@ use crate::disk::{number_of, voter_of};
 use crate::node::Node;
 use crate::types::NodeId;
 
-/// How long an order waits for its completion. Then the change continues, and `status` shows its progress.
+/// How long an order waits for its completion. Then the change continues, and `status` journals its progress.
 const ORDER_DEADLINE: Duration = Duration::from_millis(1500);
 /// How long a new disk may take to receive the log.
 const CATCH_UP_DEADLINE: Duration = Duration::from_secs(600);

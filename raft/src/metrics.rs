@@ -2,12 +2,9 @@
 
 use std::path::Path;
 
-use common::metrics::register_computed;
+use common::metrics::{Registrar, register_computed};
 use openraft::ServerState;
-use prometheus::core::Collector;
-use prometheus::{
-    Gauge, Histogram, HistogramOpts, IntCounter, IntCounterVec, IntGauge, IntGaugeVec, Opts, Registry,
-};
+use prometheus::{Gauge, Histogram, IntCounter, IntCounterVec, IntGauge, IntGaugeVec, Registry};
 use rustix::fs::{StatVfs, statvfs};
 
 use crate::proposals::ProposeError;
@@ -34,9 +31,9 @@ pub struct Metrics {
     pub proposals_total: IntCounterVec,
     /// The time from proposal to commit, for each log entry.
     pub commit_duration_seconds: Histogram,
-    /// Shows in the registry.
-    pub shows: IntGauge,
-    /// On the leader: changes of a show's owner or epoch, by reason: created, moved, replicas, drained, home,
+    /// Journals in the registry.
+    pub journals: IntGauge,
+    /// On the leader: changes of a journal's owner or epoch, by reason: created, moved, replicas, drained, home,
     /// lost, store_lost, given_up, rejoined.
     pub owner_changes: IntCounterVec,
     /// 1 for each region's current state, 0 for the others.
@@ -54,21 +51,22 @@ pub struct Metrics {
 }
 
 impl Metrics {
-    pub fn new() -> prometheus::Result<Self> {
-        let buckets = vec![0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.0];
-        let commit = HistogramOpts::new(
+    pub fn new(registry: &Registry) -> prometheus::Result<Self> {
+        let new = Registrar(registry);
+        let buckets = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.0];
+        let commit_duration_seconds = new.histogram(
             "marquee_raft_commit_duration_seconds",
             "Time from the proposal of a log entry to its commit, on the leader.",
-        );
-        let proposals = Opts::new(
+            &buckets,
+        )?;
+        let proposals_total = new.counters(
             "marquee_raft_proposals_total",
             "Commands proposed here, by result: committed, refused, not_leader, unknown.",
-        );
-        let owner_changes = IntCounterVec::new(
-            Opts::new(
-                "marquee_registry_owner_changes_total",
-                "Changes of a show's owner or epoch, by reason; counted on the leader.",
-            ),
+            &["result"],
+        )?;
+        let owner_changes = new.counters(
+            "marquee_registry_owner_changes_total",
+            "Changes of a show's owner or epoch, by reason; counted on the leader.",
             &["reason"],
         )?;
         // A rate over a counter misses the event that creates it, and these are rare.
@@ -76,83 +74,53 @@ impl Metrics {
             owner_changes.with_label_values(&[reason]);
         }
         Ok(Self {
-            is_leader: IntGauge::new("marquee_raft_is_leader", "1 when this voter is the leader.")?,
-            has_leader: IntGauge::new(
+            is_leader: new.gauge("marquee_raft_is_leader", "1 when this voter is the leader.")?,
+            has_leader: new.gauge(
                 "marquee_raft_has_leader",
                 "1 when this voter has had recent contact with a leader.",
             )?,
-            term: IntGauge::new("marquee_raft_term", "The current raft term.")?,
-            leader_changes_total: IntCounter::new(
+            term: new.gauge("marquee_raft_term", "The current raft term.")?,
+            leader_changes_total: new.counter(
                 "marquee_raft_leader_changes_total",
                 "Changes of the raft leader observed by this voter.",
             )?,
-            last_log_index: IntGauge::new(
+            last_log_index: new.gauge(
                 "marquee_raft_last_log_index",
                 "The index of the last entry in the log.",
             )?,
-            applied_index: IntGauge::new(
+            applied_index: new.gauge(
                 "marquee_raft_applied_index",
                 "The index of the last applied entry.",
             )?,
-            quorum_ack_age_seconds: Gauge::new(
+            quorum_ack_age_seconds: new.register(Gauge::new(
                 "marquee_raft_quorum_ack_age_seconds",
                 "On the leader, the time since a quorum last responded; 0 on other voters.",
-            )?,
-            proposals_total: IntCounterVec::new(proposals, &["result"])?,
-            commit_duration_seconds: Histogram::with_opts(commit.buckets(buckets))?,
-            shows: IntGauge::new("marquee_registry_shows", "Shows in the ownership registry.")?,
+            )?)?,
+            proposals_total,
+            commit_duration_seconds,
+            journals: new.gauge("marquee_registry_shows", "Shows in the ownership registry.")?,
             owner_changes,
-            upgrade_unfinished: IntGauge::new(
+            upgrade_unfinished: new.gauge(
                 "marquee_registry_upgrade_unfinished",
                 "1 while this voter supports a newer platform version than the one in force.",
             )?,
-            voters: IntGauge::new("marquee_raft_voters", "The voters of the registry.")?,
-            losses_tolerated: IntGauge::new(
+            voters: new.gauge("marquee_raft_voters", "The voters of the registry.")?,
+            losses_tolerated: new.gauge(
                 "marquee_raft_losses_tolerated",
                 "On the leader, how many further voters can be lost before the registry stops; 0 on other voters.",
             )?,
-            callers_refused: IntCounter::new(
+            callers_refused: new.counter(
                 "marquee_registry_refused_callers_total",
                 "Calls refused because the caller's certificate does not permit them.",
             )?,
-            region_state: IntGaugeVec::new(
-                Opts::new(
-                    "marquee_registry_region_state",
+            region_state: new.gauges("marquee_registry_region_state",
                     "1 for each region's current state, 0 for the others.",
-                ),
                 &["target_region", "state"],
             )?,
-            sessions: IntGaugeVec::new(
-                Opts::new("marquee_registry_sessions", "Open sessions, by region."),
+            sessions: new.gauges("marquee_registry_sessions", "Open sessions, by region.",
                 &["target_region"],
             )?,
         })
-    }
-
-    pub fn register(&self, registry: &Registry) {
-        let all: [Box<dyn Collector>; 17] = [
-            Box::new(self.is_leader.clone()),
-            Box::new(self.has_leader.clone()),
-            Box::new(self.term.clone()),
-            Box::new(self.leader_changes_total.clone()),
-            Box::new(self.last_log_index.clone()),
-            Box::new(self.applied_index.clone()),
-            Box::new(self.quorum_ack_age_seconds.clone()),
-            Box::new(self.proposals_total.clone()),
-            Box::new(self.commit_duration_seconds.clone()),
-            Box::new(self.shows.clone()),
-            Box::new(self.owner_changes.clone()),
-            Box::new(self.region_state.clone()),
-            Box::new(self.callers_refused.clone()),
-            Box::new(self.sessions.clone()),
-            Box::new(self.upgrade_unfinished.clone()),
-            Box::new(self.voters.clone()),
-            Box::new(self.losses_tolerated.clone()),
-        ];
-        for collector in all {
-            // In tests several voters share one process; the metrics are registered already then.
-            let _ = registry.register(collector);
-        }
     }
 
     pub fn proposed(&self, outcome: &Result<Answer, ProposeError>) {
@@ -165,14 +133,14 @@ impl Metrics {
         self.proposals_total.with_label_values(&[result]).inc();
     }
 
-    pub fn set(&self, raft: &RaftMetrics, has_leader: bool, shows: usize) {
+    pub fn set(&self, raft: &RaftMetrics, has_leader: bool, journals: usize) {
         self.is_leader.set((raft.state == ServerState::Leader).into());
         self.has_leader.set(has_leader.into());
         self.term.set(gauge(raft.current_term));
         self.last_log_index.set(gauge(raft.last_log_index.unwrap_or(0)));
         self.applied_index.set(gauge(raft.last_applied.map_or(0, |id| id.index)));
         self.quorum_ack_age_seconds.set(raft.millis_since_quorum_ack.unwrap_or(0) as f64 / 1000.0);
-        self.shows.set(gauge(shows as u64));
+        self.journals.set(gauge(journals as u64));
     }
 }
 

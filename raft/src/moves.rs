@@ -1,27 +1,27 @@
-//! Decides which shows the registry moves automatically: away from draining and lost regions, and back to their home
+//! Decides which journals the registry moves automatically: away from draining and lost regions, and back to their home
 //! region after it was lost or drained. Also decides which replica sets a region rejoins after it was given
 //! up, and how they change when regions are added and removed.
 //! These are pure functions; the supervisor on the registry's leader calls them.
 //!
-//! Invariants: a show moves only to a replica that is up and sends heartbeats; it moves home only after its
-//! home region has been healthy for a while, so that an unstable region gets no shows; and a show that an
+//! Invariants: a journal moves only to a replica that is up and sends heartbeats; it moves home only after its
+//! home region has been healthy for a while, so that an unstable region gets no journals; and a journal that an
 //! operator has moved stays where it is, unless its region drains.
 
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 
 use crate::state::{Command, RegionState, Registry, preference};
 
 /// The most rows searched in one step: some tenths of a millisecond, during which no command can be applied.
 const SEARCH_ROWS: usize = 20_000;
 
-/// How many shows may have an unsettled change of replicas while a region rejoins. Until its replica has recovered, a
-/// show with two replicas cannot be sold, so only as many begin as can end soon.
+/// How many journals may have an unsettled change of replicas while a region rejoins. Until its replica has recovered, a
+/// journal with two replicas cannot be sold, so only as many begin as can end soon.
 const MAX_REJOINING: usize = 64;
 
-/// The position of the search for shows to move.
+/// The position of the search for journals to move.
 #[derive(Debug, Default)]
 pub struct Search {
-    after: Option<ShowId>,
+    after: Option<JournalId>,
 }
 
 /// How many commands may be issued now.
@@ -31,7 +31,7 @@ pub struct Limits {
     pub home: usize,
 }
 
-/// Commands that are due, and whether the search has reached the last show.
+/// Commands that are due, and whether the search has reached the last journal.
 pub struct Due {
     /// Moves out of draining and lost regions.
     pub away: Vec<Command>,
@@ -42,8 +42,8 @@ pub struct Due {
 }
 
 impl Search {
-    /// Searches the next shows. `is_healthy`: the region sends heartbeats. `is_stable`: it has been healthy
-    /// long enough for its shows to move home.
+    /// Searches the next journals. `is_healthy`: the region sends heartbeats. `is_stable`: it has been healthy
+    /// long enough for its journals to move home.
     pub fn due(
         &mut self,
         registry: &Registry,
@@ -53,66 +53,72 @@ impl Search {
     ) -> Due {
         let state = |name: &RegionName| registry.region(name).map(|region| region.state);
         let is_draining = |name: &RegionName| state(name) == Some(RegionState::Draining);
-        // A lost region gives up its shows at once, but still becomes the owner of a new journal whose home it is.
+        // A lost region gives up its journals at once, but still becomes the owner of a new journal whose home it is.
         let must_leave = |name: &RegionName| is_draining(name) || state(name) == Some(RegionState::Down);
-        let accepts_shows = |name: &RegionName| state(name) == Some(RegionState::Up) && is_healthy(name);
-        let accepts_home_shows = |name: &RegionName| accepts_shows(name) && is_stable(name);
+        let accepts_journals = |name: &RegionName| state(name) == Some(RegionState::Up) && is_healthy(name);
+        let accepts_home_journals = |name: &RegionName| accepts_journals(name) && is_stable(name);
         let wanted = |owner: &RegionName, home: &RegionName| {
-            must_leave(owner) || (owner != home && accepts_home_shows(home))
+            must_leave(owner) || (owner != home && accepts_home_journals(home))
         };
         let is_disowned = |name: &RegionName| registry.region(name).is_some_and(|known| known.disowned > 0);
-        let rejoins = |name: &RegionName| is_disowned(name) && accepts_shows(name);
+        let rejoins = |name: &RegionName| is_disowned(name) && accepts_journals(name);
         let (found, next) = registry.search(self.after, SEARCH_ROWS, wanted, rejoins);
         let mut due =
             Due { away: Vec::new(), home: Vec::new(), rejoins: Vec::new(), complete: next.is_none() };
         let mut rejoin_limit = None;
-        let next_set = |replicas: &[RegionName]| next_replicas(registry, replicas, accepts_shows);
-        for show in registry.search_replicas(self.after, SEARCH_ROWS, |set| next_set(set).is_some()) {
-            // The drain moves the show first.
-            let Some(replicas) = next_set(&show.replicas).filter(|_| !registry.is_leaving(&show.owner))
+        let next_set = |replicas: &[RegionName]| next_replicas(registry, replicas, accepts_journals);
+        for journal in registry.search_replicas(self.after, SEARCH_ROWS, |set| next_set(set).is_some()) {
+            // The drain moves the journal first.
+            let Some(replicas) = next_set(&journal.replicas).filter(|_| !registry.is_leaving(&journal.owner))
             else {
                 continue;
             };
-            let change = Command::ChangeReplicas { show: show.id, replicas, if_epoch: show.epoch };
-            let limit =
-                rejoin_limit.get_or_insert_with(|| MAX_REJOINING.saturating_sub(registry.unsettled_shows()));
+            let change = Command::ChangeReplicas { journal: journal.id, replicas, if_epoch: journal.epoch };
+            let limit = rejoin_limit
+                .get_or_insert_with(|| MAX_REJOINING.saturating_sub(registry.unsettled_journals()));
             due.complete &= push_within(&mut due.rejoins, *limit, change);
         }
         self.after = next;
-        for show in found {
+        for journal in found {
             // One region at a time: two recovering replicas would wait for each other.
-            let past_replicas = registry.past_replicas(show.id);
-            let joins = past_replicas.into_iter().find(|name| show.prior.is_empty() && rejoins(name));
-            if let Some(region) = joins.filter(|_| !is_draining(&show.owner)) {
-                let rejoin = Command::Rejoin { show: show.id, region, if_epoch: show.epoch };
+            let past_replicas = registry.past_replicas(journal.id);
+            let joins = past_replicas.into_iter().find(|name| journal.prior.is_empty() && rejoins(name));
+            if let Some(region) = joins.filter(|_| !is_draining(&journal.owner)) {
+                let rejoin = Command::Rejoin { journal: journal.id, region, if_epoch: journal.epoch };
                 let limit = rejoin_limit
-                    .get_or_insert_with(|| MAX_REJOINING.saturating_sub(registry.unsettled_shows()));
+                    .get_or_insert_with(|| MAX_REJOINING.saturating_sub(registry.unsettled_journals()));
                 due.complete &= push_within(&mut due.rejoins, *limit, rejoin);
                 continue;
             }
-            let to = if must_leave(&show.owner) {
-                let targets = show.replicas.iter().filter(|r| **r != show.owner && accepts_shows(r));
-                targets.max_by_key(|r| (**r == show.home, preference(show.id, r), (*r).clone())).cloned()
+            let to = if must_leave(&journal.owner) {
+                let targets = journal.replicas.iter().filter(|r| **r != journal.owner && accepts_journals(r));
+                targets
+                    .max_by_key(|r| (**r == journal.home, preference(journal.id, r), (*r).clone()))
+                    .cloned()
             } else {
-                let home = Some(&show.home).filter(|home| show.replicas.contains(home));
-                let should_move = wanted(&show.owner, &show.home);
-                home.filter(|_| should_move && show.prior.is_empty() && !registry.is_pinned(show.id)).cloned()
+                let home = Some(&journal.home).filter(|home| journal.replicas.contains(home));
+                let should_move = wanted(&journal.owner, &journal.home);
+                home.filter(|_| should_move && journal.prior.is_empty() && !registry.is_pinned(journal.id))
+                    .cloned()
             };
             let Some(to) = to else { continue };
-            let (list, limit) = if must_leave(&show.owner) {
+            let (list, limit) = if must_leave(&journal.owner) {
                 (&mut due.away, limits.drain)
             } else {
                 (&mut due.home, limits.home)
             };
-            due.complete &=
-                push_within(list, limit, Command::Relocate { show: show.id, to, if_epoch: show.epoch });
+            due.complete &= push_within(
+                list,
+                limit,
+                Command::Relocate { journal: journal.id, to, if_epoch: journal.epoch },
+            );
         }
         due
     }
 }
 
 /// The next replica set on the way to one with all added regions and no leaving one. Regions join before others leave,
-/// one at a time, and only while all that stay are ready, so that the change cannot cost the show its majority.
+/// one at a time, and only while all that stay are ready, so that the change cannot cost the journal its majority.
 fn next_replicas(
     registry: &Registry,
     replicas: &[RegionName],
@@ -147,7 +153,7 @@ mod tests {
         name.parse().unwrap()
     }
 
-    fn platform(shows: usize) -> (Registry, Vec<ShowId>) {
+    fn platform(journals: usize) -> (Registry, Vec<JournalId>) {
         let mut registry = Registry::default();
         for (index, name) in (1..).zip(["ap", "eu", "us"]) {
             let open = OpenSession {
@@ -159,10 +165,11 @@ mod tests {
             };
             registry.apply(index, &Command::OpenSession(open), &mut Vec::new());
         }
-        let ids: Vec<ShowId> = (0..shows).map(|_| ShowId::new(&region("eu"))).collect();
+        let ids: Vec<JournalId> =
+            (0..journals).map(|_| JournalId::from(common::ShowId::new(&region("eu")))).collect();
         let replicas = ["ap", "eu", "us"].map(region).to_vec();
         for id in &ids {
-            let create = Command::CreateShow { id: *id, home: region("eu"), replicas: replicas.clone() };
+            let create = Command::CreateJournal { id: *id, home: region("eu"), replicas: replicas.clone() };
             registry.apply(4, &create, &mut Vec::new());
         }
         (registry, ids)
@@ -194,12 +201,12 @@ mod tests {
         (away, home)
     }
 
-    fn owned(registry: &Registry, ids: &[ShowId], by: &str) -> usize {
-        ids.iter().filter(|id| registry.show(**id).unwrap().owner == region(by)).count()
+    fn owned(registry: &Registry, ids: &[JournalId], by: &str) -> usize {
+        ids.iter().filter(|id| registry.journal(**id).unwrap().owner == region(by)).count()
     }
 
     #[test]
-    fn a_drained_region_loses_its_shows_and_gets_them_back_when_undrained_and_stable() {
+    fn a_drained_region_loses_its_journals_and_gets_them_back_when_undrained_and_stable() {
         let (mut registry, ids) = platform(60);
         let all = ["ap", "eu", "us"];
         assert_eq!(all_moves(&mut registry, &all, &all), (0, 0));
@@ -215,11 +222,11 @@ mod tests {
     }
 
     #[test]
-    fn a_show_moved_by_an_operator_stays_until_its_region_drains() {
+    fn a_journal_moved_by_an_operator_stays_until_its_region_drains() {
         let (mut registry, ids) = platform(3);
         let all = ["ap", "eu", "us"];
-        apply(&mut registry, &Command::Move { show: ids[0], to: region("us"), if_epoch: 1 });
-        apply(&mut registry, &Command::Relocate { show: ids[1], to: region("us"), if_epoch: 1 });
+        apply(&mut registry, &Command::Move { journal: ids[0], to: region("us"), if_epoch: 1 });
+        apply(&mut registry, &Command::Relocate { journal: ids[1], to: region("us"), if_epoch: 1 });
         assert_eq!(all_moves(&mut registry, &all, &all), (0, 1));
         assert_eq!(owned(&registry, &ids, "us"), 1);
         apply(&mut registry, &Command::Drain { region: region("us") });
@@ -230,10 +237,10 @@ mod tests {
     #[test]
     fn a_journal_that_begins_while_its_home_is_lost_gets_another_owner() {
         let (mut registry, _) = platform(0);
-        let (id, others) = (ShowId::new(&region("eu")), ["ap", "us"]);
+        let (id, others) = (JournalId::from(common::ShowId::new(&region("eu"))), ["ap", "us"]);
         apply(&mut registry, &Command::RegionDown { region: region("eu") });
         let replicas = ["ap", "eu", "us"].map(region).to_vec();
-        apply(&mut registry, &Command::CreateShow { id, home: region("eu"), replicas });
+        apply(&mut registry, &Command::CreateJournal { id, home: region("eu"), replicas });
         assert_eq!(all_moves(&mut registry, &others, &others), (1, 0));
         assert_eq!(owned(&registry, &[id], "eu"), 0);
     }
@@ -258,8 +265,8 @@ mod tests {
     #[test]
     fn an_added_region_joins_the_replicas_and_another_is_removed_when_it_has_left_them() {
         let (mut registry, ids) = platform(1);
-        let (show, all, eu) = (ids[0], ["ap", "eu", "sa", "us"], region("eu"));
-        let replicas = |registry: &Registry| registry.show(show).unwrap().replicas;
+        let (journal, all, eu) = (ids[0], ["ap", "eu", "sa", "us"], region("eu"));
+        let replicas = |registry: &Registry| registry.journal(journal).unwrap().replicas;
         let add = Command::AddRegion(RegionAddress {
             name: region("sa"),
             display_name: "South America".into(),
@@ -276,7 +283,7 @@ mod tests {
         assert_eq!(replicas(&registry).len(), 3, "us is not healthy");
         all_moves(&mut registry, &all, &all);
         assert_eq!(replicas(&registry), all.map(region));
-        apply(&mut registry, &Command::Settled { show, epoch: 2 });
+        apply(&mut registry, &Command::Settled { journal, epoch: 2 });
 
         let remove = Command::RemoveRegion { region: eu.clone() };
         assert_eq!(refusal(&mut registry, &remove), Refusal::RegionNotDrained);
@@ -288,7 +295,7 @@ mod tests {
         assert_eq!(replicas(&registry), ["ap", "sa", "us"].map(region));
         apply(&mut registry, &remove);
         assert!(!registry.is_removed(&eu), "the change is not settled");
-        apply(&mut registry, &Command::Settled { show, epoch: 4 });
+        apply(&mut registry, &Command::Settled { journal, epoch: 4 });
         apply(&mut registry, &remove);
         assert!(registry.is_removed(&eu) && registry.sessions().all(|session| session.region != eu));
         assert_eq!(refusal(&mut registry, &open("eu")), Refusal::RegionRemoved);

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use common::tls::Tls;
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use openraft::ServerState;
 use openraft::storage::RaftLogStorage;
 use tokio::sync::watch;
@@ -18,7 +18,7 @@ use crate::metrics::Metrics;
 use crate::network::Network;
 use crate::peer::LeaderContact;
 use crate::proposals::{Proposals, ProposeError};
-use crate::state::{Answer, Command, ShowRecord};
+use crate::state::{Answer, Command, JournalRecord};
 use crate::store::{self, LogStore, SharedRegistry};
 use crate::supervisor::Heartbeats;
 use crate::types::{NodeId, Raft, RaftMetrics};
@@ -196,9 +196,9 @@ impl Node {
     }
 
     /// A linearizable read. Only on the leader.
-    pub async fn get_show(&self, id: ShowId) -> Result<Option<ShowRecord>, ProposeError> {
+    pub async fn get_journal(&self, id: JournalId) -> Result<Option<JournalRecord>, ProposeError> {
         self.leadership.confirm().await?;
-        Ok(self.registry.read().registry.show(id))
+        Ok(self.registry.read().registry.journal(id))
     }
 
     /// A linearizable read. Only on the leader; a new one may not have applied yet the entry that opened the

@@ -1,7 +1,7 @@
 //! Makes one voter the whole registry, after the disks of all others were lost for good. For an operator, while the voter
 //! is stopped.
 //!
-//! Changes that only the others had are lost. Regions may have acted on them, so every show gets an epoch that is higher than
+//! Changes that only the others had are lost. Regions may have acted on them, so every journal gets an epoch that is higher than
 //! any that the others can have assigned. The voter gets a new node id: lost voters that return after all cannot reach it.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,13 +15,13 @@ use crate::disk::new_node_id;
 use crate::store;
 use crate::types::Membership;
 
-/// More epochs than a show can have got while this voter was behind.
+/// More epochs than a journal can have got while this voter was behind.
 const LOST_EPOCHS: u64 = 1000;
 
 /// What the recovered registry contains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Recovered {
-    pub shows: usize,
+    pub journals: usize,
     pub last_log_index: u64,
 }
 
@@ -45,6 +45,6 @@ pub async fn recover_only_survivor(config: &Config) -> anyhow::Result<Recovered>
     machine.get_snapshot_builder().await.build_snapshot().await?;
     log.purge(last).await?;
     log.set_own_id(node_id).await?;
-    let shows = registry.read().registry.show_count();
-    Ok(Recovered { shows, last_log_index: last.index })
+    let journals = registry.read().registry.journal_count();
+    Ok(Recovered { journals, last_log_index: last.index })
 }

@@ -51,8 +51,7 @@ pub fn run(config: Config, stop: CancellationToken) -> BoxFuture<'static, anyhow
         let ops = common::ops::serve(config.ops_listen.parse()?, "raft", health, stop.clone());
         let ops = AbortOnDropHandle::new(tokio::spawn(ops));
 
-        let metrics = Metrics::new()?;
-        metrics.register(prometheus::default_registry());
+        let metrics = Metrics::new(prometheus::default_registry())?;
         metrics::export_disk_space(prometheus::default_registry(), &config.data_dir)?;
         let (bootstrap, moves) = (config.bootstrap, config.moves.clone());
         let election_timeout = Duration::from_millis(config.election_slice_ms().1);
@@ -195,7 +194,7 @@ async fn monitor(node: &Node, metrics: &Metrics, leader: &Dependency, vote: &Dep
         metrics.voters.set(i64::try_from(voters).unwrap_or(i64::MAX));
         metrics.losses_tolerated.set(i64::try_from(losses_tolerated).unwrap_or(i64::MAX));
         let applied = node.registry().read();
-        metrics.set(&raft, known.is_some(), applied.registry.show_count());
+        metrics.set(&raft, known.is_some(), applied.registry.journal_count());
         metrics.set_regions(&applied.registry);
         metrics
             .upgrade_unfinished

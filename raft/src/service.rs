@@ -31,7 +31,7 @@ use crate::state::{Answer, Command, OpenSession, RegionRecord};
 use crate::types::NodeId;
 use crate::upgrade::OUTDATED;
 use crate::watch;
-use crate::wire::{BadMessage, CreateShow, show_id};
+use crate::wire::{BadMessage, CreateJournal, journal_id};
 
 /// Marks a call that another voter has forwarded; it is not forwarded again.
 const FORWARDED: &str = "marquee-forwarded";
@@ -128,21 +128,21 @@ impl RegistryService {
         }
     }
 
-    /// Proposes a command that concerns one show. If it raised the show's epoch, the metric counts it under
+    /// Proposes a command that concerns one journal. If it raised the journal's epoch, the metric counts it under
     /// `reason`.
-    async fn propose_for_show(
+    async fn propose_for_journal(
         &self,
         command: Command,
         reason: &str,
     ) -> Result<Response<proto::Show>, Status> {
-        let known = |id| self.node.registry().read().registry.show(id).map_or(0, |show| show.epoch);
-        let before = command.show().map_or(0, known);
+        let known = |id| self.node.registry().read().registry.journal(id).map_or(0, |journal| journal.epoch);
+        let before = command.journal().map_or(0, known);
         match self.propose(command).await? {
-            Answer::Show(show) => {
-                if show.epoch > before {
+            Answer::Journal(journal) => {
+                if journal.epoch > before {
                     self.metrics.owner_changes.with_label_values(&[reason]).inc();
                 }
-                Ok(Response::new(show.into()))
+                Ok(Response::new(journal.into()))
             }
             other => Err(unexpected_answer(&other)),
         }
@@ -151,10 +151,14 @@ impl RegistryService {
     /// Proposes a command that concerns one region.
     async fn propose_for_region(&self, command: Command) -> Result<Response<proto::RegionReply>, Status> {
         match self.propose(command).await? {
-            Answer::Region { region, shows } => {
-                tracing::warn!(region = %region.name, state = %region.state, shows, "a region's state has changed");
-                self.metrics.owner_changes.with_label_values(&["store_lost"]).inc_by(shows);
-                Ok(Response::new(proto::RegionReply { region: Some(region.into()), shows, at_risk: 0 }))
+            Answer::Region { region, journals } => {
+                tracing::warn!(region = %region.name, state = %region.state, shows = journals, "a region's state has changed");
+                self.metrics.owner_changes.with_label_values(&["store_lost"]).inc_by(journals);
+                Ok(Response::new(proto::RegionReply {
+                    region: Some(region.into()),
+                    shows: journals,
+                    at_risk: 0,
+                }))
             }
             other => Err(unexpected_answer(&other)),
         }
@@ -175,10 +179,10 @@ impl RegistryService {
         }
     }
 
-    /// Validates a `CreateShow` request. Without given replicas, the show gets one in every region that has a
+    /// Validates a `CreateShow` request. Without given replicas, the journal gets one in every region that has a
     /// voter or was added.
-    fn create_show_command(&self, fields: CreateShow) -> Result<Command, Status> {
-        let CreateShow { id, home, mut replicas } = fields;
+    fn create_journal_command(&self, fields: CreateJournal) -> Result<Command, Status> {
+        let CreateJournal { id, home, mut replicas } = fields;
         if replicas.is_empty() {
             replicas = self.node.voter_regions();
             if replicas.is_empty() {
@@ -186,7 +190,7 @@ impl RegistryService {
                 return Err(Status::unavailable("this voter has not received the group's members yet"));
             }
             replicas.extend(self.node.registry().read().registry.added_replicas().cloned());
-            // A region without a voter may own shows too.
+            // A region without a voter may own journals too.
             if !replicas.contains(&home) && self.node.registry().read().registry.knows_region(&home) {
                 replicas.push(home.clone());
             }
@@ -196,7 +200,7 @@ impl RegistryService {
         if !replicas.contains(&home) {
             return Err(Status::failed_precondition(format!("the region `{home}` is unknown")));
         }
-        Ok(Command::CreateShow { id, home, replicas })
+        Ok(Command::CreateJournal { id, home, replicas })
     }
 
     /// Rejects a process that could not read what the others write.
@@ -245,7 +249,7 @@ impl RegistryService {
             leader: self.node.leader().map_or_else(String::new, name),
             last_log_index: raft.last_log_index.unwrap_or(0),
             applied_index: applied.index(),
-            shows: applied.registry.show_count() as u64,
+            shows: applied.registry.journal_count() as u64,
             members: self.node.peers().iter().map(member).collect(),
             node_id: self.node.id(),
             new_disk: !self.node.has_group(),
@@ -312,19 +316,19 @@ impl Registry for RegistryService {
         request: Request<proto::CreateShowRequest>,
     ) -> Result<Response<proto::Show>, Status> {
         self.access.require_regional(&request)?;
-        let fields = CreateShow::try_from(request.get_ref().clone())?;
+        let fields = CreateJournal::try_from(request.get_ref().clone())?;
         forward_to_leader!(self, request, RegistryClient, create_show);
-        self.propose_for_show(self.create_show_command(fields)?, "created").await
+        self.propose_for_journal(self.create_journal_command(fields)?, "created").await
     }
 
     async fn get_show(
         &self,
         request: Request<proto::GetShowRequest>,
     ) -> Result<Response<proto::Show>, Status> {
-        let id = show_id(&request.get_ref().show_id)?;
+        let id = journal_id(&request.get_ref().show_id)?;
         forward_to_leader!(self, request, RegistryClient, get_show);
-        match self.node.get_show(id).await? {
-            Some(show) => Ok(Response::new(show.into())),
+        match self.node.get_journal(id).await? {
+            Some(journal) => Ok(Response::new(journal.into())),
             None => Err(Status::not_found("no such show")),
         }
     }

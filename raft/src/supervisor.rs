@@ -1,4 +1,4 @@
-//! Supervises processes, regions and shows on the registry's leader: records heartbeats, and executes the
+//! Supervises processes, regions and journals on the registry's leader: records heartbeats, and executes the
 //! commands that [`crate::liveness`] and [`crate::moves`] find due.
 //!
 //! Invariant: only the registry's leader acts, and after its election it discards the heartbeats recorded
@@ -21,7 +21,7 @@ use crate::node::Node;
 use crate::state::{Answer, Command, RegionRecord};
 
 const TICK: Duration = Duration::from_millis(100);
-/// The pause after a search of all shows found nothing to move.
+/// The pause after a search of all journals found nothing to move.
 const SEARCH_PAUSE: Duration = Duration::from_secs(1);
 
 /// The position of a region's Postgres server, as its processes report it.
@@ -163,15 +163,15 @@ async fn execute(node: &Node, metrics: &Metrics, command: Command, reason: &str)
         Ok(Answer::Refused { reason, .. }) => {
             tracing::info!(command = ?logged, reason, "an automatic command is no longer needed")
         }
-        Ok(Answer::Region { region, shows }) => {
-            tracing::warn!(region = %region.name, state = %region.state, shows, "a region's state has changed");
-            metrics.owner_changes.with_label_values(&[reason]).inc_by(shows);
+        Ok(Answer::Region { region, journals }) => {
+            tracing::warn!(region = %region.name, state = %region.state, shows = journals, "a region's state has changed");
+            metrics.owner_changes.with_label_values(&[reason]).inc_by(journals);
         }
         Ok(Answer::Session { no }) => {
             tracing::warn!(session = no, "a process sent no heartbeats; its session has ended")
         }
-        Ok(Answer::Show(show)) => {
-            tracing::info!(show = %show.id, owner = %show.owner, epoch = show.epoch, reason, "moved a show");
+        Ok(Answer::Journal(journal)) => {
+            tracing::info!(show = %journal.id, owner = %journal.owner, epoch = journal.epoch, reason, "moved a show");
             metrics.owner_changes.with_label_values(&[reason]).inc();
         }
         Ok(_) => {}
@@ -186,7 +186,7 @@ struct Rebalancer {
     search: Search,
     drain: TokenBucket,
     home: TokenBucket,
-    /// No search before this time: the last one covered all shows and found nothing.
+    /// No search before this time: the last one covered all journals and found nothing.
     paused_until: BootTime,
     found: bool,
 }

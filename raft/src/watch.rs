@@ -1,6 +1,6 @@
 //! The registry's watch stream: a snapshot, then every change.
 //!
-//! The subscription and the first part of the snapshot are taken under the same lock. The shows follow in
+//! The subscription and the first part of the snapshot are taken under the same lock. The journals follow in
 //! pages, so that a million of them are never copied at once. A page may already contain a change that is
 //! sent again later; this is harmless, because records carry epochs. A watcher that cannot keep up gets a new
 //! snapshot.
@@ -18,16 +18,16 @@ use tokio_util::sync::CancellationToken;
 use tonic::Status;
 
 use crate::node::Node;
-use crate::state::{Change, ShowRecord};
+use crate::state::{Change, JournalRecord};
 use crate::store::{Published, WatchStart};
 
 const HEARTBEAT: Duration = Duration::from_secs(1);
 /// How long a restarted voter waits for a leader to send the entries that it missed. Then it serves its
 /// present state: without a quorum, old data is better than none.
 const CATCH_UP_DEADLINE: Duration = Duration::from_secs(3);
-const PAGE_SHOWS: usize = 512;
-/// The most shows in one event. The loss of a region changes tens of thousands of shows at once.
-const EVENT_SHOWS: usize = 128;
+const PAGE_JOURNALS: usize = 512;
+/// The most journals in one event. The loss of a region changes tens of thousands of journals at once.
+const EVENT_JOURNALS: usize = 128;
 /// The buffer of one connection. When it is full, events accumulate in the store's backlog.
 const BUFFER_EVENTS: usize = 256;
 
@@ -37,7 +37,7 @@ pub type Stream = ReceiverStream<Result<proto::WatchEvent, Status>>;
 /// The watcher has disconnected.
 struct Disconnected;
 
-/// `many`: the watcher supports events with several shows.
+/// `many`: the watcher supports events with several journals.
 pub fn start(node: Arc<Node>, many: bool, stop: CancellationToken) -> Stream {
     let (events, stream) = mpsc::channel(BUFFER_EVENTS);
     let watcher = Watcher { events, many };
@@ -73,14 +73,14 @@ impl Watcher {
         self.events.send(Ok(event)).await.map_err(|_| Disconnected)
     }
 
-    async fn shows(
+    async fn journals(
         &self,
         index: u64,
-        mut shows: impl Iterator<Item = ShowRecord> + Send,
+        mut journals: impl Iterator<Item = JournalRecord> + Send,
     ) -> Result<(), Disconnected> {
-        let most = if self.many { EVENT_SHOWS } else { 1 };
+        let most = if self.many { EVENT_JOURNALS } else { 1 };
         loop {
-            let mut some: Vec<proto::Show> = shows.by_ref().take(most).map(Into::into).collect();
+            let mut some: Vec<proto::Show> = journals.by_ref().take(most).map(Into::into).collect();
             let event = match some.len() {
                 0 => return Ok(()),
                 1 => Event::Show(some.remove(0)),
@@ -90,14 +90,16 @@ impl Watcher {
         }
     }
 
-    /// Sends changes in order. Consecutive changes of shows share events.
+    /// Sends changes in order. Consecutive changes of journals share events.
     async fn changes(&self, index: u64, changes: &[Change]) -> Result<(), Disconnected> {
-        let show = |change: &Change| if let Change::Show(show) = change { Some(show.clone()) } else { None };
-        let is_show = |change: &Change| matches!(change, Change::Show(_));
-        for group in changes.chunk_by(|one, next| is_show(one) && is_show(next)) {
+        let journal = |change: &Change| {
+            if let Change::Journal(journal) = change { Some(journal.clone()) } else { None }
+        };
+        let is_journal = |change: &Change| matches!(change, Change::Journal(_));
+        for group in changes.chunk_by(|one, next| is_journal(one) && is_journal(next)) {
             match group {
-                [other] if !is_show(other) => self.send(index, other.clone().into()).await?,
-                shows => self.shows(index, shows.iter().filter_map(show)).await?,
+                [other] if !is_journal(other) => self.send(index, other.clone().into()).await?,
+                journals => self.journals(index, journals.iter().filter_map(journal)).await?,
             }
         }
         Ok(())
@@ -116,10 +118,10 @@ async fn snapshot(node: &Node, watcher: &Watcher, start: &WatchStart) -> Result<
     }
     let mut after = None;
     loop {
-        let page = node.registry().read().registry.shows_after(after, PAGE_SHOWS);
+        let page = node.registry().read().registry.journals_after(after, PAGE_JOURNALS);
         let Some(last) = page.last() else { break };
         after = Some(last.id);
-        watcher.shows(index, page.into_iter()).await?;
+        watcher.journals(index, page.into_iter()).await?;
     }
     watcher.send(index, Event::SnapshotEnd(proto::SnapshotEnd {})).await
 }
@@ -153,7 +155,7 @@ async fn changes(node: &Node, watcher: &Watcher, start: WatchStart) -> Result<()
 
 #[cfg(test)]
 mod tests {
-    use common::{RegionName, ShowId};
+    use common::{JournalId, RegionName};
     use tokio_stream::StreamExt;
 
     use super::*;
@@ -170,8 +172,11 @@ mod tests {
             peers: vec![Peer { id: 1, region, url: "http://127.0.0.1:1".into() }],
             ..Config::default()
         };
-        let node =
-            Arc::new(Node::start(config, common::tls::Tls::plain(), Metrics::new().unwrap()).await.unwrap());
+        let node = Arc::new(
+            Node::start(config, common::tls::Tls::plain(), Metrics::new(&Default::default()).unwrap())
+                .await
+                .unwrap(),
+        );
         node.found().await;
         assert!(node.wait_until_caught_up(Duration::from_secs(30)).await);
         node
@@ -180,25 +185,28 @@ mod tests {
     async fn create(node: &Node, count: usize) {
         let home: RegionName = "eu".parse().unwrap();
         for _ in 0..count {
-            let (id, replicas) = (ShowId::new(&home), vec![home.clone()]);
-            node.propose(Command::CreateShow { id, home: home.clone(), replicas }).await.unwrap();
+            let (id, replicas) = (JournalId::from(common::ShowId::new(&home)), vec![home.clone()]);
+            node.propose(Command::CreateJournal { id, home: home.clone(), replicas }).await.unwrap();
         }
     }
 
-    /// Counts the shows up to the event that matches `end`.
-    async fn shows_until(stream: &mut Stream, end: fn(&Event) -> bool) -> usize {
-        let mut shows = 0;
+    /// Counts the journals up to the event that matches `end`.
+    async fn journals_until(stream: &mut Stream, end: fn(&Event) -> bool) -> usize {
+        let mut journals = 0;
         loop {
             let event = stream.next().await.unwrap().unwrap().event.unwrap();
-            shows += usize::from(matches!(event, Event::Show(_)));
+            journals += usize::from(matches!(event, Event::Show(_)));
             if end(&event) {
-                return shows;
+                return journals;
             }
         }
     }
 
-    /// The number of shows in each event, up to the event that matches `end`.
-    async fn shows_per_event_until(stream: &mut Stream, end: impl Fn(&Event, usize) -> bool) -> Vec<usize> {
+    /// The number of journals in each event, up to the event that matches `end`.
+    async fn journals_per_event_until(
+        stream: &mut Stream,
+        end: impl Fn(&Event, usize) -> bool,
+    ) -> Vec<usize> {
         let mut changed = Vec::new();
         loop {
             let event = stream.next().await.unwrap().unwrap().event.unwrap();
@@ -214,35 +222,35 @@ mod tests {
     }
 
     #[tokio::test(flavor = "multi_thread")]
-    async fn shows_that_change_together_share_events_if_the_watcher_supports_it() {
+    async fn journals_that_change_together_share_events_if_the_watcher_supports_it() {
         let dir = tempfile::tempdir().unwrap();
         let node = single_voter(dir.path()).await;
         let stop = CancellationToken::new();
         let mut streams = [true, false].map(|many| start(Arc::clone(&node), many, stop.clone()));
         for stream in &mut streams {
             assert!(
-                shows_per_event_until(stream, |event, _| matches!(event, Event::SnapshotEnd(_)))
+                journals_per_event_until(stream, |event, _| matches!(event, Event::SnapshotEnd(_)))
                     .await
                     .is_empty()
             );
         }
         let home: RegionName = "eu".parse().unwrap();
-        let create = |_| Command::CreateShow {
-            id: ShowId::new(&home),
+        let create = |_| Command::CreateJournal {
+            id: JournalId::from(common::ShowId::new(&home)),
             home: home.clone(),
             replicas: vec![home.clone()],
         };
-        let all = 2 * EVENT_SHOWS + 1;
+        let all = 2 * EVENT_JOURNALS + 1;
         node.propose(Command::Batch((0..all).map(create).collect())).await.unwrap();
         let [many, single] = &mut streams;
         let is_all = |_: &Event, changed| changed == all;
-        assert_eq!(shows_per_event_until(many, is_all).await, [EVENT_SHOWS, EVENT_SHOWS, 1]);
-        assert_eq!(shows_per_event_until(single, is_all).await, vec![1; all]);
-        // A snapshot groups its shows too.
+        assert_eq!(journals_per_event_until(many, is_all).await, [EVENT_JOURNALS, EVENT_JOURNALS, 1]);
+        assert_eq!(journals_per_event_until(single, is_all).await, vec![1; all]);
+        // A snapshot groups its journals too.
         let mut late = start(Arc::clone(&node), true, stop.clone());
         let changed =
-            shows_per_event_until(&mut late, |event, _| matches!(event, Event::SnapshotEnd(_))).await;
-        assert_eq!(changed, [EVENT_SHOWS, EVENT_SHOWS, 1]);
+            journals_per_event_until(&mut late, |event, _| matches!(event, Event::SnapshotEnd(_))).await;
+        assert_eq!(changed, [EVENT_JOURNALS, EVENT_JOURNALS, 1]);
         stop.cancel();
         node.shutdown().await;
     }
@@ -254,13 +262,13 @@ mod tests {
         create(&node, 3).await;
         let stop = CancellationToken::new();
         let mut stream = start(Arc::clone(&node), false, stop.clone());
-        assert_eq!(shows_until(&mut stream, |e| matches!(e, Event::SnapshotEnd(_))).await, 3);
+        assert_eq!(journals_until(&mut stream, |e| matches!(e, Event::SnapshotEnd(_))).await, 3);
 
         // The stream is not read: its buffer fills, then the backlog overflows.
         create(&node, BUFFER_EVENTS + 100).await;
-        let changed = shows_until(&mut stream, |e| matches!(e, Event::SnapshotBegin(_))).await;
+        let changed = journals_until(&mut stream, |e| matches!(e, Event::SnapshotBegin(_))).await;
         assert!(changed < BUFFER_EVENTS + 100, "{changed} changes were sent before the new snapshot");
-        let all = shows_until(&mut stream, |e| matches!(e, Event::SnapshotEnd(_))).await;
+        let all = journals_until(&mut stream, |e| matches!(e, Event::SnapshotEnd(_))).await;
         assert_eq!(all, 3 + BUFFER_EVENTS + 100);
 
         stop.cancel();

@@ -1,11 +1,11 @@
 //! Converts between the registry's types and the protobuf messages. No other module depends on both.
 
 use common::proto::registry as proto;
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 
 use crate::state::{
-    Change, Command, OpenSession, PlatformRecord, REPLICAS_MAX, Rebuild, RegionAddress, RegionRecord,
-    RegionState, SessionRecord, ShowRecord, TicketKey,
+    Change, Command, JournalRecord, OpenSession, PlatformRecord, REPLICAS_MAX, Rebuild, RegionAddress,
+    RegionRecord, RegionState, SessionRecord, TicketKey,
 };
 use crate::supervisor::StorePosition;
 
@@ -55,8 +55,8 @@ impl TryFrom<proto::MoveRequest> for Command {
     type Error = BadMessage;
 
     fn try_from(message: proto::MoveRequest) -> Result<Self, BadMessage> {
-        let proto::MoveRequest { show_id: show, to, if_epoch } = message;
-        Ok(Self::Move { show: show_id(&show)?, to: region("to", &to)?, if_epoch })
+        let proto::MoveRequest { show_id: journal, to, if_epoch } = message;
+        Ok(Self::Move { journal: journal_id(&journal)?, to: region("to", &to)?, if_epoch })
     }
 }
 
@@ -64,12 +64,12 @@ impl TryFrom<proto::ChangeReplicasRequest> for Command {
     type Error = BadMessage;
 
     fn try_from(message: proto::ChangeReplicasRequest) -> Result<Self, BadMessage> {
-        let proto::ChangeReplicasRequest { show_id: show, replicas, if_epoch } = message;
+        let proto::ChangeReplicasRequest { show_id: journal, replicas, if_epoch } = message;
         if replicas.is_empty() {
             return Err(bad("replicas", "required"));
         }
         Ok(Self::ChangeReplicas {
-            show: show_id(&show)?,
+            journal: journal_id(&journal)?,
             replicas: regions("replicas", &replicas)?,
             if_epoch,
         })
@@ -80,7 +80,7 @@ impl TryFrom<proto::SettleRequest> for Command {
     type Error = BadMessage;
 
     fn try_from(message: proto::SettleRequest) -> Result<Self, BadMessage> {
-        Ok(Self::Settled { show: show_id(&message.show_id)?, epoch: message.epoch })
+        Ok(Self::Settled { journal: journal_id(&message.show_id)?, epoch: message.epoch })
     }
 }
 
@@ -96,42 +96,44 @@ impl TryFrom<proto::RebuildRequest> for Rebuild {
     type Error = BadMessage;
 
     fn try_from(message: proto::RebuildRequest) -> Result<Self, BadMessage> {
-        let proto::RebuildRequest { floor, platform, regions, shows, is_last } = message;
+        let proto::RebuildRequest { floor, platform, regions, shows: journals, is_last } = message;
         if !(1..=FLOOR_MAX).contains(&floor) {
             return Err(bad("floor", format_args!("not between 1 and {FLOOR_MAX}")));
         }
-        if shows.len() > Self::SHOWS_MAX || regions.len() > REGIONS_MAX {
+        if journals.len() > Self::JOURNALS_MAX || regions.len() > REGIONS_MAX {
             return Err(bad(
                 "shows",
-                format_args!("more than {} shows or {REGIONS_MAX} regions", Self::SHOWS_MAX),
+                format_args!("more than {} shows or {REGIONS_MAX} regions", Self::JOURNALS_MAX),
             ));
         }
-        let shows: Vec<ShowRecord> = shows.into_iter().map(TryInto::try_into).collect::<Result<_, _>>()?;
-        if shows.iter().any(|show| show.epoch >= floor || !show.replicas.contains(&show.owner)) {
+        let journals: Vec<JournalRecord> =
+            journals.into_iter().map(TryInto::try_into).collect::<Result<_, _>>()?;
+        if journals.iter().any(|journal| journal.epoch >= floor || !journal.replicas.contains(&journal.owner))
+        {
             return Err(bad("shows", "an epoch is not below `floor`, or an owner is no replica"));
         }
         let regions = regions.into_iter().map(TryInto::try_into).collect::<Result<_, _>>()?;
-        Ok(Self { floor, platform: platform.map(TryInto::try_into).transpose()?, regions, shows, is_last })
+        Ok(Self { floor, platform: platform.map(TryInto::try_into).transpose()?, regions, journals, is_last })
     }
 }
 
 impl From<Rebuild> for proto::RebuildRequest {
-    fn from(Rebuild { floor, platform, regions, shows, is_last }: Rebuild) -> Self {
+    fn from(Rebuild { floor, platform, regions, journals, is_last }: Rebuild) -> Self {
         Self {
             floor,
             platform: platform.map(Into::into),
             regions: regions.into_iter().map(Into::into).collect(),
-            shows: shows.into_iter().map(Into::into).collect(),
+            shows: journals.into_iter().map(Into::into).collect(),
             is_last,
         }
     }
 }
 
-pub(crate) fn inventory_ids(message: &proto::InventoryRequest) -> Result<Vec<ShowId>, BadMessage> {
-    if message.show_ids.len() > Rebuild::SHOWS_MAX {
-        return Err(bad("show_ids", format_args!("more than {}", Rebuild::SHOWS_MAX)));
+pub(crate) fn inventory_ids(message: &proto::InventoryRequest) -> Result<Vec<JournalId>, BadMessage> {
+    if message.show_ids.len() > Rebuild::JOURNALS_MAX {
+        return Err(bad("show_ids", format_args!("more than {}", Rebuild::JOURNALS_MAX)));
     }
-    message.show_ids.iter().map(|id| show_id(id)).collect()
+    message.show_ids.iter().map(|id| journal_id(id)).collect()
 }
 
 pub(crate) fn check_follower(message: &proto::Follower) -> Result<(), BadMessage> {
@@ -151,23 +153,23 @@ impl From<StorePosition> for proto::StoreMark {
     }
 }
 
-pub(crate) fn show_id(text: &str) -> Result<ShowId, BadMessage> {
+pub(crate) fn journal_id(text: &str) -> Result<JournalId, BadMessage> {
     text.parse().map_err(|e| bad("show_id", e))
 }
 
-/// A `CreateShow` request; `replicas` may be empty.
-pub(crate) struct CreateShow {
-    pub id: ShowId,
+/// A `CreateJournal` request; `replicas` may be empty.
+pub(crate) struct CreateJournal {
+    pub id: JournalId,
     pub home: RegionName,
     pub replicas: Vec<RegionName>,
 }
 
-impl TryFrom<proto::CreateShowRequest> for CreateShow {
+impl TryFrom<proto::CreateShowRequest> for CreateJournal {
     type Error = BadMessage;
 
     fn try_from(message: proto::CreateShowRequest) -> Result<Self, BadMessage> {
         Ok(Self {
-            id: show_id(&message.show_id)?,
+            id: journal_id(&message.show_id)?,
             home: region("home", &message.home)?,
             replicas: regions("replicas", &message.replicas)?,
         })
@@ -216,30 +218,30 @@ impl From<TicketKey> for proto::TicketKey {
     }
 }
 
-impl From<ShowRecord> for proto::Show {
-    fn from(show: ShowRecord) -> Self {
+impl From<JournalRecord> for proto::Show {
+    fn from(journal: JournalRecord) -> Self {
         Self {
-            show_id: show.id.to_string(),
-            home: show.home.to_string(),
-            owner: show.owner.to_string(),
-            epoch: show.epoch,
-            replicas: names(show.replicas),
-            prior: names(show.prior),
+            show_id: journal.id.to_string(),
+            home: journal.home.to_string(),
+            owner: journal.owner.to_string(),
+            epoch: journal.epoch,
+            replicas: names(journal.replicas),
+            prior: names(journal.prior),
         }
     }
 }
 
-impl TryFrom<proto::Show> for ShowRecord {
+impl TryFrom<proto::Show> for JournalRecord {
     type Error = BadMessage;
 
-    fn try_from(show: proto::Show) -> Result<Self, BadMessage> {
+    fn try_from(journal: proto::Show) -> Result<Self, BadMessage> {
         Ok(Self {
-            id: show_id(&show.show_id)?,
-            home: region("home", &show.home)?,
-            owner: region("owner", &show.owner)?,
-            epoch: show.epoch,
-            replicas: regions("replicas", &show.replicas)?,
-            prior: regions("prior", &show.prior)?,
+            id: journal_id(&journal.show_id)?,
+            home: region("home", &journal.home)?,
+            owner: region("owner", &journal.owner)?,
+            epoch: journal.epoch,
+            replicas: regions("replicas", &journal.replicas)?,
+            prior: regions("prior", &journal.prior)?,
         })
     }
 }
@@ -361,7 +363,7 @@ impl From<Change> for proto::watch_event::Event {
             Change::Region(region) => Self::Region(region.into()),
             Change::Session(session) => Self::Session(session.into()),
             Change::SessionClosed(no) => Self::SessionClosed(proto::SessionClosed { no }),
-            Change::Show(show) => Self::Show(show.into()),
+            Change::Journal(journal) => Self::Show(journal.into()),
         }
     }
 }

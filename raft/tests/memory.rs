@@ -1,4 +1,4 @@
-//! The memory that a million shows take in a process that watches the registry. In its own test binary,
+//! The memory that a million journals take in a process that watches the registry. In its own test binary,
 //! because it measures the memory of the whole process.
 //!
 //! It measures an eighth of them, since the table grows linearly; `TEST_LONG=1` measures all.
@@ -8,10 +8,10 @@
 #[path = "it/support/mod.rs"]
 mod support;
 
-use raft::client::{RegistryView, ShowRecord};
-use support::{new_show, region};
+use raft::client::{JournalRecord, RegistryView};
+use support::{new_journal, region};
 
-const SHOWS: usize = 1_000_000;
+const JOURNALS: usize = 1_000_000;
 
 fn resident_bytes() -> usize {
     let statm = std::fs::read_to_string("/proc/self/statm").unwrap();
@@ -21,20 +21,20 @@ fn resident_bytes() -> usize {
 }
 
 #[test]
-fn a_million_shows_take_less_than_100_mib() {
+fn a_million_journals_take_less_than_100_mib() {
     let part = if std::env::var_os("TEST_LONG").is_some() { 1 } else { 8 };
-    let shows = SHOWS / part;
+    let journals = JOURNALS / part;
     let view = RegistryView::default();
     let all: Vec<_> = support::REGIONS.iter().map(|r| region(r)).collect();
     let before = resident_bytes();
-    for i in 0..shows {
+    for i in 0..journals {
         let home = all[i % 3].clone();
-        let id = new_show(home.as_str());
+        let id = new_journal(home.as_str());
         let owner = home.clone();
-        view.note(ShowRecord { id, home, owner, epoch: 1, replicas: all.clone(), prior: vec![] });
+        view.note(JournalRecord { id, home, owner, epoch: 1, replicas: all.clone(), prior: vec![] });
     }
     let used = (resident_bytes() - before) * part;
-    println!("{} bytes per show", used / SHOWS);
-    assert_eq!(view.len(), shows);
+    println!("{} bytes per show", used / JOURNALS);
+    assert_eq!(view.len(), journals);
     assert!(used < 100 << 20, "{} MiB", used >> 20);
 }

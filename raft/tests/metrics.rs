@@ -5,13 +5,13 @@
 #[path = "it/support/mod.rs"]
 mod support;
 
-use support::{Group, new_show, region, until};
+use support::{Group, new_journal, region, until};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_voter_exports_its_metrics() {
     let group = Group::started(1, |_| {});
     for _ in 0..3 {
-        group.client().create_show(new_show("eu"), &region("eu")).await.unwrap();
+        group.client().create_journal(new_journal("eu"), &region("eu")).await.unwrap();
     }
     let page = until("the shows to be counted", async || {
         let (_, page) = group.voters[0].ops("/metrics").await?;

@@ -1,7 +1,7 @@
 //! One client request on its way through the gateway: sent to its destination, repeated after failures, redirected to
-//! another owner, or held while the show changes its owner, all within the request's deadline.
+//! another owner, or held while the journal changes its owner, all within the request's deadline.
 //!
-//! Invariant: a request is held only if it was certainly not processed or may be repeated, and only for shows that
+//! Invariant: a request is held only if it was certainly not processed or may be repeated, and only for journals that
 //! another region could take over. A platform with a single region returns its errors immediately. A write goes to a
 //! stand-in only if no earlier call may have processed it.
 
@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use axum::body::Body;
 use axum::response::Response;
-use common::{Problem, ShowId};
+use common::{JournalId, Problem};
 use http::StatusCode;
 use tokio::time::Instant;
 use tower::retry::budget::Budget;
@@ -51,7 +51,7 @@ pub struct ProxyAttempt<'a> {
     is_event_stream: bool,
     /// Whether a failed call may have been processed.
     may_have_acted: bool,
-    /// The show's epoch in the local copy of the registry when the last call was sent.
+    /// The journal's epoch in the local copy of the registry when the last call was sent.
     epoch_when_sent: u64,
 }
 
@@ -111,7 +111,7 @@ impl<'a> ProxyAttempt<'a> {
                 Box::pin(home.call(app, &upstream, &self.request, body, self.deadline)).await
             } else {
                 let call = pin!(app.client.send(&upstream, &self.request, body, self.deadline));
-                owner_change::response_unless_moved(app, call, &upstream, self.abandonable_show()).await
+                owner_change::response_unless_moved(app, call, &upstream, self.abandonable_journal()).await
             };
             match result {
                 Ok(response) if self.may_be_redirect(&response) => {
@@ -157,7 +157,7 @@ impl<'a> ProxyAttempt<'a> {
 
     /// Whether the response is a 503 that [`Self::settle`] may resolve: the owner does not know the outcome, and the
     /// request can be repeated under its key until the outcome is known; or the owner is new and does not lead the
-    /// show yet; or a stand-in can answer a read.
+    /// journal yet; or a stand-in can answer a read.
     fn may_be_unsettled(&self, response: &http::Response<ResponseBody>) -> bool {
         response.status() == StatusCode::SERVICE_UNAVAILABLE
             && self.body.is_repeatable()
@@ -167,10 +167,10 @@ impl<'a> ProxyAttempt<'a> {
     }
 
     fn resumable(&self, response: http::Response<ResponseBody>, upstream: &Upstream) -> Response {
-        let Some(show) = self.destination.show() else { return pass_back(response, upstream) };
+        let Some(journal) = self.destination.journal() else { return pass_back(response, upstream) };
         let (head, body) = response.into_parts();
         let region = upstream.region.clone();
-        let body = event_stream::resumable(self.app, show, self.request.clone(), region, body);
+        let body = event_stream::resumable(self.app, journal, self.request.clone(), region, body);
         pass_back(http::Response::from_parts(head, body), upstream)
     }
 
@@ -186,16 +186,16 @@ impl<'a> ProxyAttempt<'a> {
             return Ok(Some(pass_back(response, upstream)));
         };
         self.app.metrics.reroutes.inc();
-        // The region has no copy, or none yet. The owner always has the show.
-        if let Destination::Copy(show) = self.destination {
-            self.destination = Destination::Show(show);
+        // The region has no copy, or none yet. The owner always has the journal.
+        if let Destination::Copy(journal) = self.destination {
+            self.destination = Destination::Journal(journal);
         }
         let owner = refusal.owner.filter(|owner| {
             self.app.directory.by_name(owner.as_str()).is_some() && Some(owner) != upstream.region.as_ref()
         });
         match (&self.destination, owner) {
-            (Destination::Show(show), Some(owner)) => {
-                owner_change::learn_owner(self.app, *show, owner, refusal.epoch);
+            (Destination::Journal(journal), Some(owner)) => {
+                owner_change::learn_owner(self.app, *journal, owner, refusal.epoch);
             }
             // Without an epoch the response names a home region, and not the owner of a journal.
             (Destination::Home(home), Some(named)) if refusal.epoch == 0 => {
@@ -283,7 +283,8 @@ impl<'a> ProxyAttempt<'a> {
             let next = self.destination.upstream(self.app, self.avoid.as_ref());
             if self.failures >= self.app.upstream_config.max_tries || next.region == upstream.region {
                 // No other copy is left to try, so the owner has to answer.
-                self.destination = self.destination.show().map_or(Destination::Global, Destination::Show);
+                self.destination =
+                    self.destination.journal().map_or(Destination::Global, Destination::Journal);
             }
             return Ok(());
         }
@@ -325,13 +326,13 @@ impl<'a> ProxyAttempt<'a> {
             return false;
         }
         // A new owner can be called at once.
-        let (show, epoch) = (self.destination.show(), self.epoch_when_sent);
-        owner_change::wait_for_new_epoch(self.app, show, epoch, pause, self.deadline).await;
+        let (journal, epoch) = (self.destination.journal(), self.epoch_when_sent);
+        owner_change::wait_for_new_epoch(self.app, journal, epoch, pause, self.deadline).await;
         self.app.metrics.retries.inc();
         true
     }
 
-    /// Waits for a newer epoch of the show than `refused_epoch`, or for a short pause. Returns false if no time is left.
+    /// Waits for a newer epoch of the journal than `refused_epoch`, or for a short pause. Returns false if no time is left.
     async fn hold(&mut self, refused_epoch: u64) -> Result<bool, Problem> {
         // A new owner may learn of its epoch a moment after this gateway. The pauses that grew while the former owner was
         // lost would then delay the request by up to a second.
@@ -347,24 +348,24 @@ impl<'a> ProxyAttempt<'a> {
             self.hold_permit = Some(self.app.held_requests.hold(self.body.buffered_bytes())?);
             self.app.metrics.held.inc();
         }
-        let (show, pause) = (self.destination.show(), RETRIES.pause(self.holds));
-        Ok(owner_change::wait_for_new_epoch(self.app, show, epoch, pause, self.deadline).await)
+        let (journal, pause) = (self.destination.journal(), RETRIES.pause(self.holds));
+        Ok(owner_change::wait_for_new_epoch(self.app, journal, epoch, pause, self.deadline).await)
     }
 
-    /// Whether another region keeps the show's journal, so that it may become the owner.
+    /// Whether another region keeps the journal, so that it may become the owner.
     fn may_change_owner(&self) -> bool {
-        self.destination.show().is_some_and(|show| self.app.ownership.replicas(show).len() > 1)
+        self.destination.journal().is_some_and(|journal| self.app.ownership.replicas(journal).len() > 1)
     }
 
-    /// The show's epoch in the local copy of the registry.
+    /// The journal's epoch in the local copy of the registry.
     fn epoch(&self) -> u64 {
-        self.destination.show().and_then(|show| self.app.ownership.epoch(show)).unwrap_or(0)
+        self.destination.journal().and_then(|journal| self.app.ownership.epoch(journal)).unwrap_or(0)
     }
 
-    /// The show, if a call to an unresponsive owner may be abandoned and repeated at the next owner.
-    fn abandonable_show(&self) -> Option<ShowId> {
-        let Destination::Show(show) = self.destination else { return None };
+    /// The journal, if a call to an unresponsive owner may be abandoned and repeated at the next owner.
+    fn abandonable_journal(&self) -> Option<JournalId> {
+        let Destination::Journal(journal) = self.destination else { return None };
         let may_repeat = self.body.is_repeatable() && self.request.is_repeatable();
-        (may_repeat && self.may_change_owner()).then_some(show)
+        (may_repeat && self.may_change_owner()).then_some(journal)
     }
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use common::{CinemaId, RegionName, ShowId};
+use common::{CinemaId, JournalId, RegionName};
 use http::Uri;
 
 use crate::app::Gateway;
@@ -20,10 +20,10 @@ pub enum Destination {
     Region(RegionName),
     /// The home region of cinemas, or a stand-in while it is away.
     Home(Home),
-    /// The region that owns the show at the time of each call.
-    Show(ShowId),
-    /// The nearest region that keeps the show's journal. If it fails, another copy, and finally the owner.
-    Copy(ShowId),
+    /// The region that owns the journal at the time of each call.
+    Journal(JournalId),
+    /// The nearest region that keeps the journal. If it fails, another copy, and finally the owner.
+    Copy(JournalId),
 }
 
 impl Destination {
@@ -51,17 +51,17 @@ impl Destination {
                 Self::Home(named.unwrap_or_else(|| Home::new(callers.listed.name.clone(), None)))
             }
             // No region has a resource with an invalid id, so any region can return the 404.
-            Target::Show => match id.and_then(common::show_in) {
-                Some(show) if any_copy => Self::Copy(show),
-                Some(show) => Self::Show(show),
+            Target::Journal => match id.and_then(common::journal_in) {
+                Some(journal) if any_copy => Self::Copy(journal),
+                Some(journal) => Self::Journal(journal),
                 None => fallback(),
             },
         })
     }
 
-    pub fn show(&self) -> Option<ShowId> {
+    pub fn journal(&self) -> Option<JournalId> {
         match self {
-            Self::Show(show) | Self::Copy(show) => Some(*show),
+            Self::Journal(journal) | Self::Copy(journal) => Some(*journal),
             Self::Global | Self::Region(_) | Self::Home(_) => None,
         }
     }
@@ -69,29 +69,29 @@ impl Destination {
     /// The service to call now; a different process than `avoid` where there is one.
     pub fn upstream(&self, app: &Gateway, avoid: Option<&Arc<Upstream>>) -> Arc<Upstream> {
         let directory = &app.directory;
-        let (region, show) = match self {
+        let (region, journal) = match self {
             Self::Global => return directory.global.choose(avoid),
             Self::Region(name) => {
                 return directory.by_name(name.as_str()).unwrap_or(directory.own_region()).upstream.clone();
             }
             Self::Home(home) => return home.serving(app).upstream.clone(),
-            Self::Show(show) => (owner(app, *show), *show),
-            Self::Copy(show) => {
-                let copies = app.ownership.replicas(*show);
+            Self::Journal(journal) => (owner(app, *journal), *journal),
+            Self::Copy(journal) => {
+                let copies = app.ownership.replicas(*journal);
                 let failed_region = avoid.and_then(|upstream| upstream.region.as_ref());
-                (nearest_copy(app, owner(app, *show), &copies, failed_region), *show)
+                (nearest_copy(app, owner(app, *journal), &copies, failed_region), *journal)
             }
         };
-        directory.process_for(region, show, avoid)
+        directory.process_for(region, journal, avoid)
     }
 }
 
-/// The owner in the local copy of the registry; the home region for a show that the copy does not contain.
-fn owner(app: &Gateway, show: ShowId) -> &Region {
+/// The owner in the local copy of the registry; the home region for a journal that the copy does not contain.
+fn owner(app: &Gateway, journal: JournalId) -> &Region {
     let directory = &app.directory;
-    let owner = app.ownership.owner(show);
+    let owner = app.ownership.owner(journal);
     let owner = owner.and_then(|owner| directory.by_name(owner.as_str()));
-    owner.or_else(|| directory.by_tag(show.home_tag())).unwrap_or(directory.own_region())
+    owner.or_else(|| directory.by_tag(journal.home_tag())).unwrap_or(directory.own_region())
 }
 
 /// `tkt_….svg` is a representation of the ticket `tkt_…`.

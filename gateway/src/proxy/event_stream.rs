@@ -1,5 +1,5 @@
 //! Server-sent events that continue when their process stops. The gateway forwards complete events only. When the
-//! upstream stream ends, or its show has a new owner, the gateway requests the events after the last forwarded one
+//! upstream stream ends, or its journal has a new owner, the gateway requests the events after the last forwarded one
 //! from the next process. A client that is up to date joins the [shared stream](crate::shared_streams) of all clients
 //! that watch the same.
 //!
@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use axum::body::Body;
 use bytes::{Bytes, BytesMut};
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use http::{HeaderValue, Response, StatusCode, header};
 use http_body_util::BodyExt;
 use tokio::sync::mpsc;
@@ -25,7 +25,7 @@ use crate::app::App;
 use crate::shared_streams::{JoinOutcome, StreamSource, Watcher};
 use crate::upstream::{OutgoingRequest, ResponseBody};
 
-/// How often the gateway checks whether the show has a new owner. The old one may be cut off and just send nothing.
+/// How often the gateway checks whether the journal has a new owner. The old one may be cut off and just send nothing.
 const CHECK_OWNER_EVERY: Duration = Duration::from_secs(1);
 /// If no process resumes the stream within this time, it ends, and the client reconnects by itself.
 const MAX_RESUME_TIME: Duration = Duration::from_secs(30);
@@ -50,7 +50,7 @@ pub fn is_event_stream(response: &Response<ResponseBody>) -> bool {
 /// The response body for the client. `region` is the one that sends `first`.
 pub fn resumable(
     app: &App,
-    show: ShowId,
+    journal: JournalId,
     request: OutgoingRequest,
     region: Option<RegionName>,
     first: ResponseBody,
@@ -59,7 +59,7 @@ pub fn resumable(
     let last_id = request.header(LAST_EVENT_ID).cloned();
     let forwarder = Forwarder {
         app: app.clone(),
-        show,
+        journal,
         request,
         region,
         incomplete: BytesMut::new(),
@@ -80,7 +80,7 @@ enum Output {
 
 /// Why forwarding an upstream stream stopped.
 enum End {
-    /// The stream ended or broke, or the show has a new owner.
+    /// The stream ended or broke, or the journal has a new owner.
     Upstream,
     /// No client receives this stream any more.
     NoReceiver,
@@ -88,7 +88,7 @@ enum End {
 
 struct Forwarder {
     app: App,
-    show: ShowId,
+    journal: JournalId,
     request: OutgoingRequest,
     region: Option<RegionName>,
     /// The received part of an event that is not complete yet.
@@ -163,7 +163,7 @@ impl Forwarder {
     /// Returns false if the stream has to end: the client has disconnected, or an event is too large.
     async fn send_complete_events(&mut self) -> bool {
         if self.incomplete.len() > MAX_EVENT_BYTES {
-            tracing::warn!(show = %self.show, "an event stream ends because an event is too large");
+            tracing::warn!(show = %self.journal, "an event stream ends because an event is too large");
             return false;
         }
         let Some(end) = end_of_last_event(&self.incomplete) else { return true };
@@ -205,11 +205,11 @@ impl Forwarder {
     }
 
     fn has_new_owner(&self) -> bool {
-        let owner = self.app.ownership.owner(self.show);
+        let owner = self.app.ownership.owner(self.journal);
         owner.is_some_and(|owner| self.region.as_ref().is_some_and(|region| *region != owner))
     }
 
-    /// Requests the events after the last forwarded one from the process that leads the show now.
+    /// Requests the events after the last forwarded one from the process that leads the journal now.
     async fn resume(&mut self) -> Option<ResponseBody> {
         let id = self.last_id.clone()?;
         let request = self.request.clone().with_header(LAST_EVENT_ID, id);
@@ -218,7 +218,7 @@ impl Forwarder {
         // The pause also slows the loop down when every new stream ends immediately.
         sleep(FIRST_RESUME_DELAY.mul_f64(rand::random_range(0.5..1.5))).await;
         for attempt in 1.. {
-            let upstream = Destination::Show(self.show).upstream(&self.app, avoid.as_ref());
+            let upstream = Destination::Journal(self.journal).upstream(&self.app, avoid.as_ref());
             let deadline = until.min(Instant::now() + RESUME_CALL_TIMEOUT);
             match self.app.client.send(&upstream, &request, Body::empty(), deadline).await {
                 Ok(response) if is_event_stream(&response) => {
@@ -234,7 +234,7 @@ impl Forwarder {
                     if let Some(NotOwner { owner: Some(owner), epoch, .. }) = refusal
                         && self.app.directory.by_name(owner.as_str()).is_some()
                     {
-                        learn_owner(&self.app, self.show, owner, epoch);
+                        learn_owner(&self.app, self.journal, owner, epoch);
                     }
                 }
                 // The client gets the same error when it reconnects, and can handle it.

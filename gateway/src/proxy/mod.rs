@@ -1,5 +1,5 @@
 //! Forwards requests to the service that handles them, repeats them where that is safe, and follows a region's answer
-//! that another one owns the show. It does not interpret what the requests mean.
+//! that another one owns the journal. It does not interpret what the requests mean.
 //!
 //! Invariant: a request that a service may have processed is sent again only if its method is idempotent or it has an
 //! idempotency key. A 421 guarantees that nothing was done.
@@ -159,7 +159,7 @@ fn keep_until_end(body: Body, share: Share) -> Body {
     }))
 }
 
-/// Whether any region's copy of the show may answer. Only reads that are the same for all callers may be slightly out
+/// Whether any region's copy of the journal may answer. Only reads that are the same for all callers may be slightly out
 /// of date, because customers must see their own changes immediately. `Cache-Control: no-cache` requests the owner's
 /// answer.
 fn accepts_copy(route: &Route, method: &Method, headers: &HeaderMap) -> bool {

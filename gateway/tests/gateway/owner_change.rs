@@ -43,18 +43,19 @@ async fn start_with_deadline(
     deadline_ms: u64,
 ) -> (TestGateway, FakeRegistry) {
     let registry = FakeRegistry::default();
-    registry.show(show, "eu", 1, &["eu", "us"]);
+    registry.journal(show, "eu", 1, &["eu", "us"]);
     let mut config = config(&[("eu", eu), ("us", us.url())]).await;
     config.upstream.deadline_ms = deadline_ms;
     config.registry_urls = vec![registry.start().await];
     let gateway = TestGateway::start(config).await;
-    eventually("the gateway knows the show", || async { gateway.app.ownership.epoch(show).is_some() }).await;
+    eventually("the gateway knows the show", || async { gateway.app.ownership.epoch(show.into()).is_some() })
+        .await;
     (gateway, registry)
 }
 
 /// Returns the time of the move.
 fn move_to_us(registry: &FakeRegistry, show: ShowId) -> Instant {
-    registry.show(show, "us", 2, &["eu", "us"]);
+    registry.journal(show, "us", 2, &["eu", "us"]);
     Instant::now()
 }
 
@@ -85,11 +86,12 @@ async fn requests_to_an_unreachable_owner_wait_for_the_next_owner() {
 async fn with_a_single_region_errors_are_returned_immediately() {
     let show = new_show();
     let registry = FakeRegistry::default();
-    registry.show(show, "eu", 1, &["eu"]);
+    registry.journal(show, "eu", 1, &["eu"]);
     let mut config = config(&[("eu", format!("http://{}", closed_port().await))]).await;
     config.registry_urls = vec![registry.start().await];
     let gateway = TestGateway::start(config).await;
-    eventually("the gateway knows the show", || async { gateway.app.ownership.epoch(show).is_some() }).await;
+    eventually("the gateway knows the show", || async { gateway.app.ownership.epoch(show.into()).is_some() })
+        .await;
     let started = Instant::now();
     let response = gateway.post(&format!("/v1/shows/{show}/check-ins")).body("{}").send().await.unwrap();
     assert_eq!((response.status().as_u16(), started.elapsed() < Duration::from_secs(5)), (503, true));
@@ -138,13 +140,15 @@ async fn a_region_that_disagrees_about_the_owner_is_not_called_without_a_pause()
         let eu = FakeService::start(move |_, _| not_owner(named, 3)).await;
         let us = FakeService::ok("us").await;
         let registry = FakeRegistry::default();
-        registry.show(show, "eu", 5, &["eu", "us"]);
+        registry.journal(show, "eu", 5, &["eu", "us"]);
         let mut config = config(&[("eu", eu.url()), ("us", us.url())]).await;
         config.upstream.deadline_ms = deadline_ms;
         config.registry_urls = vec![registry.start().await];
         let gateway = TestGateway::start(config).await;
-        eventually("the gateway knows the show", || async { gateway.app.ownership.epoch(show).is_some() })
-            .await;
+        eventually("the gateway knows the show", || async {
+            gateway.app.ownership.epoch(show.into()).is_some()
+        })
+        .await;
         let started = Instant::now();
         let response = gateway.post(&format!("/v1/shows/{show}/check-ins")).body("{}").send().await.unwrap();
         assert_eq!(problem(response).await["code"], "owner-unsettled");

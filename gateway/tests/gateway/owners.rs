@@ -86,7 +86,7 @@ async fn requests_are_held_while_a_show_changes_its_owner() {
     .await;
     let us = FakeService::start(|request, _| respond(201, request.body.clone())).await;
     let registry = FakeRegistry::default();
-    registry.show(show, "eu", 1, &["eu", "us"]);
+    registry.journal(show, "eu", 1, &["eu", "us"]);
     let mut config = config(&[("eu", eu.url()), ("us", us.url())]).await;
     config.registry_urls = vec![registry.start().await];
     config.upstream.max_waiting = 5;
@@ -105,7 +105,7 @@ async fn requests_are_held_while_a_show_changes_its_owner() {
             && problem(rejected).await["code"] == "too-many-waiting"
     })
     .await;
-    registry.show(show, "us", 2, &["eu", "us"]);
+    registry.journal(show, "us", 2, &["eu", "us"]);
     let moved = Instant::now();
     for request in held {
         let response = request.await.unwrap().unwrap();
@@ -294,7 +294,7 @@ async fn reads_use_the_nearest_copy_unless_they_require_the_owner() {
         FakeService::ok("us").await,
     );
     let registry = FakeRegistry::default();
-    registry.show(show, "us", 1, &["eu", "us"]);
+    registry.journal(show, "us", 1, &["eu", "us"]);
     let mut config = config(&[("eu", eu.url()), ("us", us.url())]).await;
     config.registry_urls = vec![registry.start().await];
     config.upstream.read_from_copies = true;
@@ -340,7 +340,7 @@ async fn a_show_is_read_from_another_copy_when_its_owner_is_lost() {
     let (eu, us, ap) =
         (FakeService::ok("eu").await, FakeService::ok("us").await, FakeService::ok("ap").await);
     let registry = FakeRegistry::default();
-    registry.show(show, "us", 1, &["ap", "us"]);
+    registry.journal(show, "us", 1, &["ap", "us"]);
     let mut config = config(&[("eu", eu.url()), ("us", us.url()), ("ap", ap.url())]).await;
     config.registry_urls = vec![registry.start().await];
     config.upstream.read_from_copies = true;

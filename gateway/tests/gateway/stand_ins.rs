@@ -37,7 +37,7 @@ impl Platform {
     async fn start(eu: String) -> Self {
         let (us, ap, registry) = (replica("us").await, replica("ap").await, FakeRegistry::default());
         let cinema = CinemaId::new(&region("eu"));
-        registry.show(cinema.journal(), "eu", 1, &["eu", "us", "ap"]);
+        registry.journal(cinema.records(), "eu", 1, &["eu", "us", "ap"]);
         let mut config = config(&[("us", us.url()), ("eu", eu), ("ap", ap.url())]).await;
         for (region, longitude) in config.regions.iter_mut().zip([-77.5, 8.7, 103.8]) {
             (region.latitude, region.longitude) = (Some(40.0), Some(longitude));
@@ -109,7 +109,7 @@ async fn a_stand_in_answers_for_an_unreachable_home_once_the_upgrade_is_finished
 
     // A region that does not replicate everything would list too little.
     let show = ShowId::new(&region("eu"));
-    platform.registry.show(show, "eu", 1, &["eu", "ap"]);
+    platform.registry.journal(show, "eu", 1, &["eu", "ap"]);
     eventually("ap stands in", || async {
         gateway.app.directory.count_copies(&gateway.app.ownership);
         platform.read("/v1/movies?showing_in=eu").await["by"] == "ap for eu"
@@ -139,7 +139,7 @@ async fn a_write_that_the_home_may_have_processed_goes_to_no_stand_in() {
     }
 
     let show = ShowId::new(&region("eu"));
-    registry.show(show, "eu", 1, &["eu", "us", "ap"]);
+    registry.journal(show, "eu", 1, &["eu", "us", "ap"]);
     let hanging = format!("{path}?hang");
     let lose = async {
         let has_arrived = || eu.received().iter().any(|request| request.uri.query() == Some("hang"));
@@ -155,8 +155,8 @@ async fn a_write_that_the_home_may_have_processed_goes_to_no_stand_in() {
         eu.received().len() > before
     };
     assert!(asks_eu().await);
-    for journal in [show, cinema.journal()] {
-        registry.show(journal, "us", 2, &["eu", "us", "ap"]);
+    for journal in [common::JournalId::from(show), cinema.records().into()] {
+        registry.journal(journal, "us", 2, &["eu", "us", "ap"]);
     }
     eventually("the list is complete without eu", || async { !asks_eu().await }).await;
 }

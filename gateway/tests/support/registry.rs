@@ -5,7 +5,7 @@ use std::pin::Pin;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use common::ShowId;
+use common::JournalId;
 use common::proto::registry as reg;
 use common::proto::registry::registry_server::{Registry, RegistryServer};
 use common::proto::registry::watch_event::Event;
@@ -66,9 +66,9 @@ impl FakeRegistry {
         self.publish(Event::Session(session));
     }
 
-    pub fn show(&self, id: ShowId, owner: &str, epoch: u64, replicas: &[&str]) {
+    pub fn journal(&self, id: impl Into<JournalId>, owner: &str, epoch: u64, replicas: &[&str]) {
         self.publish(Event::Show(reg::Show {
-            show_id: id.to_string(),
+            show_id: id.into().to_string(),
             home: "eu".into(),
             owner: owner.into(),
             epoch,

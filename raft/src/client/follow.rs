@@ -13,7 +13,7 @@ use tonic::Streaming;
 
 use super::view::RegistryView;
 use super::voters::Voters;
-use crate::state::{Change, RegionRecord, SessionRecord, ShowRecord};
+use crate::state::{Change, JournalRecord, RegionRecord, SessionRecord};
 use crate::wire::BadMessage;
 
 /// Above the interval of one second in which a voter sends heartbeats.
@@ -81,22 +81,22 @@ async fn follow_voter(
             Event::Platform(platform) => view.apply(Change::Platform(platform.try_into()?)),
             Event::Region(region) if snapshot.open => snapshot.regions.push(region.try_into()?),
             Event::Session(session) if snapshot.open => snapshot.sessions.push(session.try_into()?),
-            Event::Show(show) if snapshot.open => view.add_snapshot_shows(&[show.try_into()?]),
-            Event::Shows(shows) if snapshot.open => view.add_snapshot_shows(&records(shows)?),
+            Event::Show(journal) if snapshot.open => view.add_snapshot_journals(&[journal.try_into()?]),
+            Event::Shows(journals) if snapshot.open => view.add_snapshot_journals(&records(journals)?),
             Event::Region(region) => view.apply(Change::Region(region.try_into()?)),
             Event::Session(session) => view.apply(Change::Session(session.try_into()?)),
-            Event::Show(show) => view.apply(Change::Show(show.try_into()?)),
-            Event::Shows(shows) => view.apply_shows(&records(shows)?),
+            Event::Show(journal) => view.apply(Change::Journal(journal.try_into()?)),
+            Event::Shows(journals) => view.apply_journals(&records(journals)?),
             Event::SessionClosed(closed) => view.apply(Change::SessionClosed(closed.no)),
         }
     }
 }
 
-fn records(shows: proto::Shows) -> Result<Vec<ShowRecord>, BadMessage> {
-    shows.shows.into_iter().map(TryInto::try_into).collect()
+fn records(journals: proto::Shows) -> Result<Vec<JournalRecord>, BadMessage> {
+    journals.shows.into_iter().map(TryInto::try_into).collect()
 }
 
-/// The snapshot received so far. Its shows go to the view at once.
+/// The snapshot received so far. Its journals go to the view at once.
 #[derive(Default)]
 struct Snapshot {
     open: bool,

@@ -25,7 +25,7 @@ pub enum HeartbeatError {
     /// No voter accepted the heartbeat. The next one may succeed.
     #[error("no voter accepted the heartbeat: {0}")]
     NotDelivered(String),
-    /// The registry has ended the session. The process must stop leading shows at once, and open a new
+    /// The registry has ended the session. The process must stop leading journals at once, and open a new
     /// session.
     #[error("the session has ended")]
     Ended,

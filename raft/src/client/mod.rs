@@ -17,7 +17,8 @@ pub use view::RegistryView;
 
 pub use crate::liveness::HeartbeatReport;
 pub use crate::state::{
-    PlatformRecord, Rebuild, RegionAddress, RegionRecord, RegionState, SessionRecord, ShowRecord, TicketKey,
+    JournalRecord, PlatformRecord, Rebuild, RegionAddress, RegionRecord, RegionState, SessionRecord,
+    TicketKey,
 };
 pub use crate::supervisor::StorePosition;
 
@@ -30,7 +31,7 @@ use common::proto::registry as proto;
 use common::proto::registry::registry_client::RegistryClient as GrpcClient;
 use common::timeouts::AdaptiveTimeout;
 use common::tls::Tls;
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use futures::future::BoxFuture;
 use tokio::time::{Instant, sleep, timeout};
 use tokio_util::sync::CancellationToken;
@@ -138,12 +139,12 @@ impl RegistryClient {
         Ok(reply.map_err(CallError::into_error)?.no)
     }
 
-    /// Registers a show with `home` as its first owner. A repeated call returns the present record.
-    pub fn create_show<'a>(
+    /// Registers a journal with `home` as its first owner. A repeated call returns the present record.
+    pub fn create_journal<'a>(
         &'a self,
-        id: ShowId,
+        id: JournalId,
         home: &'a RegionName,
-    ) -> BoxFuture<'a, Result<ShowRecord, RegistryError>> {
+    ) -> BoxFuture<'a, Result<JournalRecord, RegistryError>> {
         Box::pin(async move {
             let request = proto::CreateShowRequest {
                 show_id: id.to_string(),
@@ -161,7 +162,7 @@ impl RegistryClient {
     }
 
     /// A linearizable read: the record is never older than the call.
-    pub fn get_show(&self, id: ShowId) -> BoxFuture<'_, Result<Option<ShowRecord>, RegistryError>> {
+    pub fn get_journal(&self, id: JournalId) -> BoxFuture<'_, Result<Option<JournalRecord>, RegistryError>> {
         Box::pin(async move {
             let request = proto::GetShowRequest { show_id: id.to_string() };
             let reply = self
@@ -171,7 +172,7 @@ impl RegistryClient {
                 })
                 .await;
             match reply {
-                Ok(show) => to_record(show).map(Some),
+                Ok(journal) => to_record(journal).map(Some),
                 Err(CallError::Status(status)) if status.code() == Code::NotFound => Ok(None),
                 Err(failed) => Err(failed.into_error()),
             }
@@ -304,6 +305,6 @@ fn is_final(code: Code) -> bool {
     matches!(code, InvalidArgument | FailedPrecondition | NotFound | PermissionDenied | Unimplemented)
 }
 
-fn to_record(show: proto::Show) -> Result<ShowRecord, RegistryError> {
-    show.try_into().map_err(|e| RegistryError::Unavailable(format!("an invalid response: {e}")))
+fn to_record(journal: proto::Show) -> Result<JournalRecord, RegistryError> {
+    journal.try_into().map_err(|e| RegistryError::Unavailable(format!("an invalid response: {e}")))
 }

@@ -1,6 +1,6 @@
 //! Compares the registry with the regions' stores, and rebuilds it from them.
 
-use common::ShowId;
+use common::JournalId;
 use common::proto::registry as proto;
 
 use super::{PlatformRecord, Rebuild, RegionRecord, RegistryClient, RegistryError};
@@ -14,14 +14,15 @@ pub struct Inventory {
     pub regions: Vec<RegionRecord>,
     /// The highest session number ever allocated.
     pub last_session: u64,
-    /// Of the requested shows, in their order; 0 for an unknown one.
+    /// Of the requested journals, in their order; 0 for an unknown one.
     pub epochs: Vec<u64>,
 }
 
 impl RegistryClient {
-    /// Takes at most [`Rebuild::SHOWS_MAX`] shows. `None`: the voters run an older release, which cannot tell.
-    pub async fn inventory(&self, shows: &[ShowId]) -> Result<Option<Inventory>, RegistryError> {
-        let request = proto::InventoryRequest { show_ids: shows.iter().map(ToString::to_string).collect() };
+    /// Takes at most [`Rebuild::JOURNALS_MAX`] journals. `None`: the voters run an older release, which cannot tell.
+    pub async fn inventory(&self, journals: &[JournalId]) -> Result<Option<Inventory>, RegistryError> {
+        let request =
+            proto::InventoryRequest { show_ids: journals.iter().map(ToString::to_string).collect() };
         let reply = self.send_command(|mut voter| {
             let request = request.clone();
             async move { voter.inventory(request).await }

@@ -1,7 +1,7 @@
 //! A local copy of the registry, for routing without a remote call.
 //!
-//! It may be outdated; [`RegistryView::age`] returns by how much at most. A show's record never returns to a
-//! lower epoch, whichever voter is followed. Shows are never deleted from the registry, so a new snapshot
+//! It may be outdated; [`RegistryView::age`] returns by how much at most. A journal's record never returns to a
+//! lower epoch, whichever voter is followed. Journals are never deleted from the registry, so a new snapshot
 //! only adds to the known ones, but it replaces all regions and sessions.
 
 use std::collections::BTreeMap;
@@ -9,18 +9,18 @@ use std::sync::{Arc, Mutex, RwLock, RwLockReadGuard, RwLockWriteGuard};
 use std::time::{Duration, Instant};
 
 use common::authz::region_token::RegionKeys;
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use tokio::sync::watch;
 
 use crate::state::{
-    Change, PlatformRecord, RegionRecord, ReplicaCounts, SessionRecord, ShowCounts, ShowRecord, ShowTable,
-    at_risk,
+    Change, JournalCounts, JournalRecord, JournalTable, PlatformRecord, RegionRecord, ReplicaCounts,
+    SessionRecord, at_risk,
 };
 
 #[derive(Default)]
 struct Known {
     platform: PlatformRecord,
-    shows: ShowTable,
+    journals: JournalTable,
     regions: BTreeMap<RegionName, RegionRecord>,
     sessions: BTreeMap<u64, SessionRecord>,
     snapshots: u64,
@@ -49,24 +49,24 @@ impl Default for RegistryView {
 }
 
 impl RegistryView {
-    pub fn show(&self, id: ShowId) -> Option<ShowRecord> {
-        self.read().shows.get(id)
+    pub fn journal(&self, id: JournalId) -> Option<JournalRecord> {
+        self.read().journals.get(id)
     }
 
-    /// The shows of which `region` is the owner, with their epochs.
-    pub fn owned_by(&self, region: &RegionName) -> Vec<(ShowId, u64)> {
+    /// The journals of which `region` is the owner, with their epochs.
+    pub fn owned_by(&self, region: &RegionName) -> Vec<(JournalId, u64)> {
         let known = self.read();
-        let owned = known.shows.owned_by(region).into_iter();
-        owned.filter_map(|id| Some((id, known.shows.epoch(id)?))).collect()
+        let owned = known.journals.owned_by(region).into_iter();
+        owned.filter_map(|id| Some((id, known.journals.epoch(id)?))).collect()
     }
 
     /// Adds a record from another source, such as a refusal that names the owner, if its epoch is newer.
-    pub fn note(&self, record: ShowRecord) {
+    pub fn note(&self, record: JournalRecord) {
         let newer = {
             let mut known = self.write();
-            let newer = known.shows.epoch(record.id).is_none_or(|known_epoch| record.epoch > known_epoch);
+            let newer = known.journals.epoch(record.id).is_none_or(|known_epoch| record.epoch > known_epoch);
             if newer {
-                put(&mut known.shows, &record);
+                put(&mut known.journals, &record);
             }
             newer
         };
@@ -86,9 +86,9 @@ impl RegistryView {
         known.platform.version = known.platform.version.max(version);
     }
 
-    /// Scans all shows.
+    /// Scans all journals.
     pub fn replica_counts(&self, region: &RegionName) -> ReplicaCounts {
-        self.read().shows.replica_counts(region)
+        self.read().journals.replica_counts(region)
     }
 
     pub fn platform(&self) -> PlatformRecord {
@@ -135,17 +135,17 @@ impl RegistryView {
         self.read().regions.get(region).map_or(0, |region| region.disowned)
     }
 
-    /// The shows that may lose acknowledged changes if the region is given up now: the first `limit`, and the
-    /// total number. Scans all shows.
-    pub fn at_risk_without(&self, region: &RegionName, limit: usize) -> (Vec<ShowId>, u64) {
+    /// The journals that may lose acknowledged changes if the region is given up now: the first `limit`, and the
+    /// total number. Scans all journals.
+    pub fn at_risk_without(&self, region: &RegionName, limit: usize) -> (Vec<JournalId>, u64) {
         let known = self.read();
         let given_up = |name: &RegionName| known.regions.get(name).is_some_and(|known| known.given_up);
-        at_risk(&known.shows, region, given_up, limit)
+        at_risk(&known.journals, region, given_up, limit)
     }
 
-    /// The number of shows by region. Scans all shows.
-    pub fn counts(&self) -> BTreeMap<RegionName, ShowCounts> {
-        self.read().shows.counts()
+    /// The number of journals by region. Scans all journals.
+    pub fn counts(&self) -> BTreeMap<RegionName, JournalCounts> {
+        self.read().journals.counts()
     }
 
     /// Whether a complete snapshot has been received. Remains true when the watch is interrupted; see
@@ -170,9 +170,9 @@ impl RegistryView {
         last_contact.map(|at| at.elapsed())
     }
 
-    /// The number of known shows.
+    /// The number of known journals.
     pub fn len(&self) -> usize {
-        self.read().shows.len()
+        self.read().journals.len()
     }
 
     pub fn is_empty(&self) -> bool {
@@ -188,15 +188,15 @@ impl RegistryView {
         *self.0.last_contact.lock().expect("no code panics while holding it") = Some(Instant::now());
     }
 
-    /// Adds shows of a snapshot. Subscribers are notified only at the snapshot's end.
-    pub(super) fn add_snapshot_shows(&self, records: &[ShowRecord]) {
+    /// Adds journals of a snapshot. Subscribers are notified only at the snapshot's end.
+    pub(super) fn add_snapshot_journals(&self, records: &[JournalRecord]) {
         let mut known = self.write();
-        records.iter().for_each(|record| put_unless_outdated(&mut known.shows, record));
+        records.iter().for_each(|record| put_unless_outdated(&mut known.journals, record));
     }
 
-    /// Applies shows that changed together, and notifies subscribers once.
-    pub(super) fn apply_shows(&self, records: &[ShowRecord]) {
-        self.add_snapshot_shows(records);
+    /// Applies journals that changed together, and notifies subscribers once.
+    pub(super) fn apply_journals(&self, records: &[JournalRecord]) {
+        self.add_snapshot_journals(records);
         self.notify();
     }
 
@@ -228,7 +228,7 @@ impl RegistryView {
                 Change::SessionClosed(no) => {
                     known.sessions.remove(&no);
                 }
-                Change::Show(show) => put_unless_outdated(&mut known.shows, &show),
+                Change::Journal(journal) => put_unless_outdated(&mut known.journals, &journal),
             }
         }
         self.notify();
@@ -249,14 +249,14 @@ impl RegistryView {
 
 /// Applies a record from the stream. Records of the present epoch are accepted, since a change may be settled
 /// within an epoch; records of older epochs are outdated.
-fn put_unless_outdated(shows: &mut ShowTable, record: &ShowRecord) {
-    if shows.epoch(record.id).is_none_or(|known_epoch| record.epoch >= known_epoch) {
-        put(shows, record);
+fn put_unless_outdated(journals: &mut JournalTable, record: &JournalRecord) {
+    if journals.epoch(record.id).is_none_or(|known_epoch| record.epoch >= known_epoch) {
+        put(journals, record);
     }
 }
 
-fn put(shows: &mut ShowTable, record: &ShowRecord) {
-    if let Err(error) = shows.put(record) {
+fn put(journals: &mut JournalTable, record: &JournalRecord) {
+    if let Err(error) = journals.put(record) {
         // The registry has the same limits, so this can only be a record from another source. Losing it is
         // harmless.
         tracing::warn!(%error, show = %record.id, "cannot store a show's record in the view");
@@ -267,31 +267,31 @@ fn put(shows: &mut ShowTable, record: &ShowRecord) {
 mod tests {
     use super::*;
 
-    fn record(id: ShowId, owner: &str, epoch: u64) -> ShowRecord {
+    fn record(id: JournalId, owner: &str, epoch: u64) -> JournalRecord {
         let [home, owner] = ["eu", owner].map(|r| r.parse().unwrap());
-        ShowRecord { id, home, owner, epoch, replicas: vec![], prior: vec![] }
+        JournalRecord { id, home, owner, epoch, replicas: vec![], prior: vec![] }
     }
 
     #[test]
-    fn a_show_never_returns_to_an_older_epoch() {
+    fn a_journal_never_returns_to_an_older_epoch() {
         let view = RegistryView::default();
-        let id = ShowId::new(&"eu".parse().unwrap());
-        let owner = || view.show(id).unwrap().owner.to_string();
+        let id = JournalId::from(common::ShowId::new(&"eu".parse().unwrap()));
+        let owner = || view.journal(id).unwrap().owner.to_string();
         view.note(record(id, "us", 3));
-        view.apply(Change::Show(record(id, "eu", 2)));
-        view.add_snapshot_shows(&[record(id, "eu", 1)]);
+        view.apply(Change::Journal(record(id, "eu", 2)));
+        view.add_snapshot_journals(&[record(id, "eu", 1)]);
         assert_eq!(owner(), "us");
         view.note(record(id, "ap", 3));
         assert_eq!(owner(), "us", "a note with the same epoch is ignored");
-        view.apply(Change::Show(record(id, "ap", 4)));
+        view.apply(Change::Journal(record(id, "ap", 4)));
         assert_eq!((owner(), view.len()), ("ap".into(), 1));
     }
 
     #[test]
-    fn changes_are_counted_and_a_snapshot_replaces_sessions_but_keeps_shows() {
+    fn changes_are_counted_and_a_snapshot_replaces_sessions_but_keeps_journals() {
         let view = RegistryView::default();
         let seen = view.changes();
-        let id = ShowId::new(&"eu".parse().unwrap());
+        let id = JournalId::from(common::ShowId::new(&"eu".parse().unwrap()));
         let session = |no| SessionRecord {
             no,
             region: "eu".parse().unwrap(),
@@ -302,7 +302,7 @@ mod tests {
         view.note(record(id, "eu", 1));
         assert_eq!((*seen.borrow(), view.is_synced()), (2, false));
         view.replace(vec![], vec![session(2)]);
-        assert!(view.is_synced() && view.show(id).is_some());
+        assert!(view.is_synced() && view.journal(id).is_some());
         assert_eq!(view.sessions(), vec![session(2)]);
         view.apply(Change::SessionClosed(2));
         assert!(view.sessions().is_empty());

@@ -1,4 +1,4 @@
-//! The gRPC service `Ownership`: heartbeats, and the commands that change which region may lead a show.
+//! The gRPC service `Ownership`: heartbeats, and the commands that change which region may lead a journal.
 
 use common::proto::registry as proto;
 use common::proto::registry::ownership_client::OwnershipClient;
@@ -24,7 +24,7 @@ impl Ownership for RegistryService {
         forward_to_leader!(self, request, OwnershipClient, beat);
         let proto::BeatRequest { session, healthy, caught_up, store, version, .. } = request.into_inner();
         let version = announced(version);
-        // An older process that started while the upgrade was being finished must stop leading shows.
+        // An older process that started while the upgrade was being finished must stop leading journals.
         self.require_version(version).map_err(|outdated| Status::not_found(outdated.message()))?;
         if !self.node.has_session(session).await? {
             self.node.heartbeats().record_ended(&region);
@@ -43,7 +43,7 @@ impl Ownership for RegistryService {
         self.access.require_regional(&request)?;
         let command = Command::try_from(request.get_ref().clone())?;
         forward_to_leader!(self, request, OwnershipClient, r#move);
-        self.propose_for_show(command, "moved").await
+        self.propose_for_journal(command, "moved").await
     }
 
     async fn change_replicas(
@@ -53,14 +53,14 @@ impl Ownership for RegistryService {
         self.access.require_regional(&request)?;
         let command = Command::try_from(request.get_ref().clone())?;
         forward_to_leader!(self, request, OwnershipClient, change_replicas);
-        self.propose_for_show(command, "replicas").await
+        self.propose_for_journal(command, "replicas").await
     }
 
     async fn settle(&self, request: Request<proto::SettleRequest>) -> Result<Response<proto::Show>, Status> {
         self.access.require_regional(&request)?;
         let command = Command::try_from(request.get_ref().clone())?;
         forward_to_leader!(self, request, OwnershipClient, settle);
-        self.propose_for_show(command, "settled").await
+        self.propose_for_journal(command, "settled").await
     }
 
     async fn drain(
@@ -99,10 +99,14 @@ impl Ownership for RegistryService {
         let at_risk = request.get_ref().at_risk;
         forward_to_leader!(self, request, OwnershipClient, give_up);
         match self.propose(Command::GiveUp { region, at_risk }).await? {
-            Answer::GivenUp { region, shows, at_risk } => {
-                tracing::warn!(region = %region.name, shows, at_risk, "a region was given up");
-                self.metrics.owner_changes.with_label_values(&["given_up"]).inc_by(shows);
-                Ok(Response::new(proto::RegionReply { region: Some(region.into()), shows, at_risk }))
+            Answer::GivenUp { region, journals, at_risk } => {
+                tracing::warn!(region = %region.name, shows = journals, at_risk, "a region was given up");
+                self.metrics.owner_changes.with_label_values(&["given_up"]).inc_by(journals);
+                Ok(Response::new(proto::RegionReply {
+                    region: Some(region.into()),
+                    shows: journals,
+                    at_risk,
+                }))
             }
             other => Err(unexpected_answer(&other)),
         }
@@ -187,7 +191,7 @@ impl Ownership for RegistryService {
         &self,
         request: Request<proto::InventoryRequest>,
     ) -> Result<Response<proto::InventoryReply>, Status> {
-        let shows = inventory_ids(request.get_ref())?;
+        let journals = inventory_ids(request.get_ref())?;
         forward_to_leader!(self, request, OwnershipClient, inventory);
         self.node.confirm_leadership().await?;
         let registry = &self.node.registry().read().registry;
@@ -195,7 +199,10 @@ impl Ownership for RegistryService {
             platform: Some(registry.platform().clone().into()),
             regions: registry.regions().cloned().map(Into::into).collect(),
             last_session: registry.last_session(),
-            epochs: shows.iter().map(|id| registry.show(*id).map_or(0, |show| show.epoch)).collect(),
+            epochs: journals
+                .iter()
+                .map(|id| registry.journal(*id).map_or(0, |journal| journal.epoch))
+                .collect(),
         }))
     }
 

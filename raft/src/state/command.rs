@@ -3,11 +3,11 @@
 //! Invariant: an entry that was written once can be read by all later versions. Each entry carries its format
 //! version. A voter rejects an unknown version or command, and falls behind instead of skipping it.
 
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use serde::{Deserialize, Serialize};
 
 use super::rebuild::Rebuild;
-use super::record::{PlatformRecord, RegionAddress, RegionRecord, ShowRecord, TicketKey};
+use super::record::{JournalRecord, PlatformRecord, RegionAddress, RegionRecord, TicketKey};
 
 /// The version of the log's format. It is raised when an old voter could not apply a new entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -59,14 +59,15 @@ impl Proposal {
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Command {
     OpenSession(OpenSession),
-    /// Registers a show with its home region as first owner. A repeated command returns the present record.
-    CreateShow {
-        id: ShowId,
+    /// Registers a journal with its home region as first owner. A repeated command returns the present record.
+    #[serde(rename = "create_show")]
+    CreateJournal {
+        id: JournalId,
         home: RegionName,
         replicas: Vec<RegionName>,
     },
-    /// The region is lost: each show that it owns moves to another replica that is up. One command for all
-    /// shows, so that none can be missed.
+    /// The region is lost: each journal that it owns moves to another replica that is up. One command for all
+    /// journals, so that none can be missed.
     RegionDown {
         region: RegionName,
     },
@@ -74,7 +75,7 @@ pub enum Command {
     RegionUp {
         region: RegionName,
     },
-    /// The region gets no further shows, and the shows that it owns are moved to other regions.
+    /// The region gets no further journals, and the journals that it owns are moved to other regions.
     Drain {
         region: RegionName,
     },
@@ -84,19 +85,22 @@ pub enum Command {
     /// An operator's move to another replica. `if_epoch` is the epoch that the caller read: of two moves with
     /// the same epoch one succeeds.
     Move {
-        show: ShowId,
+        #[serde(rename = "show")]
+        journal: JournalId,
         to: RegionName,
         if_epoch: u64,
     },
     /// Changes the replica set. The previous set is kept until [`Command::Settled`].
     ChangeReplicas {
-        show: ShowId,
+        #[serde(rename = "show")]
+        journal: JournalId,
         replicas: Vec<RegionName>,
         if_epoch: u64,
     },
     /// The leader of `epoch` has committed its first entry on majorities of both sets.
     Settled {
-        show: ShowId,
+        #[serde(rename = "show")]
+        journal: JournalId,
         epoch: u64,
     },
     /// The region's store lost recent writes, for example after a restore (R5). `incarnation` is the one that
@@ -110,24 +114,26 @@ pub enum Command {
         no: u64,
     },
     /// The registry's own move: away from a draining region, or back home. Unlike after an operator's
-    /// [`Command::Move`], the show may later be moved home again.
+    /// [`Command::Move`], the journal may later be moved home again.
     Relocate {
-        show: ShowId,
+        #[serde(rename = "show")]
+        journal: JournalId,
         to: RegionName,
         if_epoch: u64,
     },
-    /// Removes a region that is down from the replica set of every show, without waiting for its return.
+    /// Removes a region that is down from the replica set of every journal, without waiting for its return.
     GiveUp {
         region: RegionName,
-        /// The most shows that may lose acknowledged changes. Absent in format 4, where the region that sent
+        /// The most journals that may lose acknowledged changes. Absent in format 4, where the region that sent
         /// the command had checked the number.
-        #[serde(default = "no_limit")]
+        #[serde(default = "crate::legacy::no_limit")]
         at_risk: u64,
     },
-    /// Adds a region that was given up, and is up again, back to the show's replicas. Issued by the registry
+    /// Adds a region that was given up, and is up again, back to the journal's replicas. Issued by the registry
     /// itself.
     Rejoin {
-        show: ShowId,
+        #[serde(rename = "show")]
+        journal: JournalId,
         region: RegionName,
         if_epoch: u64,
     },
@@ -147,27 +153,23 @@ pub enum Command {
     Batch(Vec<Command>),
 }
 
-fn no_limit() -> u64 {
-    u64::MAX
-}
-
 impl Command {
-    /// The show that the command concerns, if it concerns a single one.
-    pub(crate) fn show(&self) -> Option<ShowId> {
+    /// The journal that the command concerns, if it concerns a single one.
+    pub(crate) fn journal(&self) -> Option<JournalId> {
         match self {
-            Self::CreateShow { id: show, .. }
-            | Self::Move { show, .. }
-            | Self::Relocate { show, .. }
-            | Self::Rejoin { show, .. }
-            | Self::ChangeReplicas { show, .. }
-            | Self::Settled { show, .. } => Some(*show),
+            Self::CreateJournal { id: journal, .. }
+            | Self::Move { journal, .. }
+            | Self::Relocate { journal, .. }
+            | Self::Rejoin { journal, .. }
+            | Self::ChangeReplicas { journal, .. }
+            | Self::Settled { journal, .. } => Some(*journal),
             _ => None,
         }
     }
 
     fn format(&self) -> u16 {
         match self {
-            Self::OpenSession(_) | Self::CreateShow { .. } => 1,
+            Self::OpenSession(_) | Self::CreateJournal { .. } => 1,
             Self::CloseSession { .. } | Self::Relocate { .. } => 3,
             Self::Rejoin { .. } => 4,
             Self::GiveUp { .. } => 5,
@@ -200,18 +202,21 @@ pub enum Answer {
     Session {
         no: u64,
     },
-    Show(ShowRecord),
+    #[serde(rename = "show")]
+    Journal(JournalRecord),
     Platform(PlatformRecord),
-    /// The region's new record, and the number of shows that got a new epoch.
+    /// The region's new record, and the number of journals that got a new epoch.
     Region {
         region: RegionRecord,
-        shows: u64,
+        #[serde(rename = "shows")]
+        journals: u64,
     },
-    /// The region that was given up, the number of shows that continue without it, and the number of shows,
+    /// The region that was given up, the number of journals that continue without it, and the number of journals,
     /// including those that cannot continue, that may have lost acknowledged changes.
     GivenUp {
         region: RegionRecord,
-        shows: u64,
+        #[serde(rename = "shows")]
+        journals: u64,
         at_risk: u64,
     },
     /// Nothing was changed, and a retry would be refused too.
@@ -227,20 +232,22 @@ pub enum Answer {
 #[serde(rename_all = "kebab-case")]
 pub enum Refusal {
     UnknownRegion,
-    UnknownShow,
+    #[serde(rename = "unknown-show")]
+    UnknownJournal,
     /// The region is down, or draining where it must not.
     RegionNotUp,
     /// The region is not down, so it cannot be given up.
     RegionNotDown,
-    /// More shows may lose acknowledged changes than the command accepts.
-    ShowsAtRisk,
-    /// The region holds no replica of the show.
+    /// More journals may lose acknowledged changes than the command accepts.
+    #[serde(rename = "shows-at-risk")]
+    JournalsAtRisk,
+    /// The region holds no replica of the journal.
     NotAReplica,
     /// No other region is up.
     LastRegion,
-    /// The show's epoch is no longer the expected one, because another command changed it first.
+    /// The journal's epoch is no longer the expected one, because another command changed it first.
     EpochPassed,
-    /// Another change of the show's replicas is not settled yet.
+    /// Another change of the journal's replicas is not settled yet.
     ChangeUnderWay,
     /// The region is up, so it cannot be removed.
     RegionNotDrained,
@@ -256,10 +263,10 @@ impl Refusal {
     pub fn as_str(self) -> &'static str {
         match self {
             Self::UnknownRegion => "unknown-region",
-            Self::UnknownShow => "unknown-show",
+            Self::UnknownJournal => "unknown-show",
             Self::RegionNotUp => "region-not-up",
             Self::RegionNotDown => "region-not-down",
-            Self::ShowsAtRisk => "shows-at-risk",
+            Self::JournalsAtRisk => "shows-at-risk",
             Self::NotAReplica => "not-a-replica",
             Self::LastRegion => "last-region",
             Self::EpochPassed => "epoch-passed",
@@ -275,5 +282,30 @@ impl Refusal {
 impl Answer {
     pub(crate) fn refused(code: Refusal, reason: impl Into<String>) -> Self {
         Self::Refused { code, reason: reason.into() }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{from_value, json};
+
+    use super::*;
+
+    #[test]
+    fn the_log_and_the_answers_keep_their_released_names() {
+        let id = common::ShowId::new(&"eu".parse().unwrap());
+        let commands = json!({"batch": [
+            {"create_show": {"id": id, "home": "eu", "replicas": ["eu"]}},
+            {"move": {"show": id, "to": "us", "if_epoch": 1}},
+            {"relocate": {"show": id, "to": "us", "if_epoch": 1}},
+            {"rejoin": {"show": id, "region": "us", "if_epoch": 1}},
+            {"change_replicas": {"show": id, "replicas": ["eu"], "if_epoch": 1}},
+            {"settled": {"show": id, "epoch": 1}},
+        ]});
+        assert_eq!(json!(from_value::<Command>(commands.clone()).unwrap()), commands);
+        assert_eq!(
+            json!([Refusal::UnknownJournal, Refusal::JournalsAtRisk]),
+            json!(["unknown-show", "shows-at-risk"])
+        );
     }
 }

@@ -1,4 +1,4 @@
-//! The registry's state machine: regions, sessions, shows.
+//! The registry's state machine: regions, sessions, journals.
 //!
 //! Invariant: [`Registry::apply`] is a pure function of the state, the log index and the command. It uses no
 //! clock, no random numbers and no configuration, so all voters that apply the same log have the same state.
@@ -6,28 +6,28 @@
 
 mod command;
 mod giving_up;
+mod journals;
 mod ownership;
 mod platform;
 mod rebuild;
 mod record;
-mod shows;
 mod snapshot;
 
 pub use command::{Answer, Command, Format, OpenSession, Proposal, Refusal};
 pub use giving_up::at_risk;
+pub use journals::{JournalCounts, ReplicaCounts};
+pub use journals::{JournalTable, TooManyRegions};
 pub(crate) use ownership::preference;
 pub(crate) use platform::REPLICAS_MAX;
 pub use rebuild::Rebuild;
 pub use record::{
-    Change, PlatformRecord, RegionAddress, RegionRecord, RegionState, SessionRecord, ShowRecord, TicketKey,
+    Change, JournalRecord, PlatformRecord, RegionAddress, RegionRecord, RegionState, SessionRecord, TicketKey,
 };
-pub use shows::{ReplicaCounts, ShowCounts};
-pub use shows::{ShowTable, TooManyRegions};
 pub use snapshot::BadSnapshot;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 
 /// An open session, and the attempt that opened it.
 #[derive(Clone, Debug, PartialEq, serde::Serialize, serde::Deserialize)]
@@ -46,10 +46,10 @@ pub struct Registry {
     sessions: BTreeMap<u64, Session>,
     /// The highest session number ever allocated. Numbers of closed sessions are not reused.
     last_session: u64,
-    shows: ShowTable,
-    /// Shows that an operator has moved away from their home region. They stay there until an operator moves
+    journals: JournalTable,
+    /// Journals that an operator has moved away from their home region. They stay there until an operator moves
     /// them again, or their region drains or is lost.
-    pinned: BTreeSet<ShowId>,
+    pinned: BTreeSet<JournalId>,
 }
 
 impl Registry {
@@ -58,21 +58,25 @@ impl Registry {
     pub fn apply(&mut self, index: u64, command: &Command, changes: &mut Vec<Change>) -> Answer {
         match command {
             Command::OpenSession(open) => self.open_session(index, open, changes),
-            Command::CreateShow { id, home, replicas } => self.create_show(*id, home, replicas, changes),
+            Command::CreateJournal { id, home, replicas } => {
+                self.create_journal(*id, home, replicas, changes)
+            }
             Command::RegionDown { region } => self.region_down(region, changes),
             Command::RegionUp { region } => self.region_up(region, changes),
             Command::Drain { region } => self.drain(region, changes),
             Command::Undrain { region } => self.undrain(region, changes),
-            Command::Move { show, to, if_epoch } => self.move_show(*show, to, *if_epoch, changes),
-            Command::ChangeReplicas { show, replicas, if_epoch } => {
-                self.change_replicas(*show, replicas, *if_epoch, changes)
+            Command::Move { journal, to, if_epoch } => self.move_journal(*journal, to, *if_epoch, changes),
+            Command::ChangeReplicas { journal, replicas, if_epoch } => {
+                self.change_replicas(*journal, replicas, *if_epoch, changes)
             }
-            Command::Settled { show, epoch } => self.settled(*show, *epoch, changes),
+            Command::Settled { journal, epoch } => self.settled(*journal, *epoch, changes),
             Command::StoreLost { region, incarnation } => self.store_lost(region, *incarnation, changes),
             Command::CloseSession { no } => self.close_session(*no, changes),
-            Command::Relocate { show, to, if_epoch } => self.relocate(*show, to, *if_epoch, changes),
+            Command::Relocate { journal, to, if_epoch } => self.relocate(*journal, to, *if_epoch, changes),
             Command::GiveUp { region, at_risk } => self.give_up(region, *at_risk, changes),
-            Command::Rejoin { show, region, if_epoch } => self.rejoin(*show, region, *if_epoch, changes),
+            Command::Rejoin { journal, region, if_epoch } => {
+                self.rejoin(*journal, region, *if_epoch, changes)
+            }
             Command::RaiseVersion { version } => self.raise_version(*version, changes),
             Command::AddRegion(address) => self.add_region(address, changes),
             Command::RemoveRegion { region } => self.remove_region(region, changes),
@@ -85,7 +89,7 @@ impl Registry {
 
     /// For a registry that may have lost its last changes.
     pub fn raise_epochs(&mut self, by: u64) {
-        self.shows.raise_epochs(by);
+        self.journals.raise_epochs(by);
     }
 
     fn open_session(&mut self, index: u64, open: &OpenSession, changes: &mut Vec<Change>) -> Answer {
@@ -141,15 +145,15 @@ impl Registry {
         Answer::Session { no }
     }
 
-    fn create_show(
+    fn create_journal(
         &mut self,
-        id: ShowId,
+        id: JournalId,
         home: &RegionName,
         replicas: &[RegionName],
         changes: &mut Vec<Change>,
     ) -> Answer {
-        if let Some(existing) = self.shows.get(id) {
-            return Answer::Show(existing);
+        if let Some(existing) = self.journals.get(id) {
+            return Answer::Journal(existing);
         }
         if !replicas.contains(home) {
             let reason = format!("the home region `{home}` is not among the show's replicas");
@@ -161,7 +165,7 @@ impl Registry {
         if self.is_given_up(home) {
             return Answer::refused(Refusal::RegionNotUp, format!("the region `{home}` was given up"));
         }
-        let mut record = ShowRecord {
+        let mut record = JournalRecord {
             id,
             home: home.clone(),
             owner: home.clone(),
@@ -170,30 +174,30 @@ impl Registry {
             prior: Vec::new(),
         };
         // Regions that were given up are stored first and then removed, which records them as past replicas:
-        // so they rejoin the show when they return.
-        let mut stored = self.shows.put(&record);
+        // so they rejoin the journal when they return.
+        let mut stored = self.journals.put(&record);
         record.replicas.retain(|region| !self.is_given_up(region) && !self.is_leaving(region));
         if record.replicas.len() < replicas.len() {
-            stored = stored.and_then(|()| self.shows.put(&record));
+            stored = stored.and_then(|()| self.journals.put(&record));
         }
         if let Err(error) = stored {
             return Answer::refused(Refusal::Unfit, error.to_string());
         }
-        changes.push(Change::Show(record.clone()));
-        Answer::Show(record)
+        changes.push(Change::Journal(record.clone()));
+        Answer::Journal(record)
     }
 
-    pub fn show(&self, id: ShowId) -> Option<ShowRecord> {
-        self.shows.get(id)
+    pub fn journal(&self, id: JournalId) -> Option<JournalRecord> {
+        self.journals.get(id)
     }
 
-    /// Up to `limit` shows with ids after `after`, in the order of their ids.
-    pub fn shows_after(&self, after: Option<ShowId>, limit: usize) -> Vec<ShowRecord> {
-        self.shows.page_after(after, limit)
+    /// Up to `limit` journals with ids after `after`, in the order of their ids.
+    pub fn journals_after(&self, after: Option<JournalId>, limit: usize) -> Vec<JournalRecord> {
+        self.journals.page_after(after, limit)
     }
 
-    pub fn show_count(&self) -> usize {
-        self.shows.len()
+    pub fn journal_count(&self) -> usize {
+        self.journals.len()
     }
 
     pub fn regions(&self) -> impl Iterator<Item = &RegionRecord> {
@@ -212,41 +216,41 @@ impl Registry {
         self.sessions.get(&no).map(|s| &s.record)
     }
 
-    /// Whether an operator has moved the show to its present region.
-    pub fn is_pinned(&self, show: ShowId) -> bool {
-        self.pinned.contains(&show)
+    /// Whether an operator has moved the journal to its present region.
+    pub fn is_pinned(&self, journal: JournalId) -> bool {
+        self.pinned.contains(&journal)
     }
 
-    /// Searches up to `limit` shows after `after`. Returns those whose (owner, home) is `wanted` or that have
+    /// Searches up to `limit` journals after `after`. Returns those whose (owner, home) is `wanted` or that have
     /// a past replica in `rejoins`, and the position to continue from, `None` at the end.
     pub fn search(
         &self,
-        after: Option<ShowId>,
+        after: Option<JournalId>,
         limit: usize,
         wanted: impl Fn(&RegionName, &RegionName) -> bool,
         rejoins: impl Fn(&RegionName) -> bool,
-    ) -> (Vec<ShowRecord>, Option<ShowId>) {
-        self.shows.search(after, limit, wanted, rejoins)
+    ) -> (Vec<JournalRecord>, Option<JournalId>) {
+        self.journals.search(after, limit, wanted, rejoins)
     }
 
-    /// Searches up to `limit` shows after `after` for those whose replica set is settled and `wanted`.
+    /// Searches up to `limit` journals after `after` for those whose replica set is settled and `wanted`.
     pub fn search_replicas(
         &self,
-        after: Option<ShowId>,
+        after: Option<JournalId>,
         limit: usize,
         wanted: impl Fn(&[RegionName]) -> bool,
-    ) -> Vec<ShowRecord> {
-        self.shows.search_replicas(after, limit, wanted)
+    ) -> Vec<JournalRecord> {
+        self.journals.search_replicas(after, limit, wanted)
     }
 
-    /// How many shows have an unsettled change of their replicas. Looks at every show.
-    pub fn unsettled_shows(&self) -> usize {
-        self.shows.unsettled()
+    /// How many journals have an unsettled change of their replicas. Looks at every journal.
+    pub fn unsettled_journals(&self) -> usize {
+        self.journals.unsettled()
     }
 
-    /// Regions that were replicas of the show and no longer are.
-    pub fn past_replicas(&self, show: ShowId) -> Vec<RegionName> {
-        self.shows.past(show)
+    /// Regions that were replicas of the journal and no longer are.
+    pub fn past_replicas(&self, journal: JournalId) -> Vec<RegionName> {
+        self.journals.past(journal)
     }
 
     /// The highest session number ever allocated.

@@ -1,16 +1,16 @@
-//! Commands that decide which region may lead a show: changes of owner, of replicas, and of the epoch that
+//! Commands that decide which region may lead a journal: changes of owner, of replicas, and of the epoch that
 //! both raise.
 //!
-//! Invariants: a show's epoch only increases, by one with each change of owner, of replicas, or of a
+//! Invariants: a journal's epoch only increases, by one with each change of owner, of replicas, or of a
 //! replica's store; the owner is a replica; while `prior` is set, the replica set does not change again.
 //! Every command may be repeated: if its effect is already there, it returns the present record.
 
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 
-use super::{Answer, Change, Refusal, RegionRecord, RegionState, Registry, ShowRecord};
+use super::{Answer, Change, JournalRecord, Refusal, RegionRecord, RegionState, Registry};
 
 impl Registry {
-    /// Marks the region as down, and distributes its shows over the other replicas that are up. A show
+    /// Marks the region as down, and distributes its journals over the other replicas that are up. A journal
     /// without such a replica keeps its owner.
     pub(super) fn region_down(&mut self, region: &RegionName, changes: &mut Vec<Change>) -> Answer {
         let Some(state) = self.regions.get(region).map(|known| known.state) else {
@@ -25,19 +25,19 @@ impl Registry {
             let draining = state == RegionState::Draining;
             self.set_region(region, RegionState::Down, draining, changes);
         }
-        let mut shows = 0;
-        for id in self.shows.owned_by(region) {
-            let Some(mut show) = self.shows.get(id) else { continue };
-            let candidates = show.replicas.iter().filter(|r| *r != region && self.is_up(r));
+        let mut journals = 0;
+        for id in self.journals.owned_by(region) {
+            let Some(mut journal) = self.journals.get(id) else { continue };
+            let candidates = journal.replicas.iter().filter(|r| *r != region && self.is_up(r));
             let Some(new_owner) = candidates.max_by_key(|r| (preference(id, r), (*r).clone())).cloned()
             else {
                 continue;
             };
-            show.owner = new_owner;
+            journal.owner = new_owner;
             self.pinned.remove(&id);
-            shows += u64::from(self.put_with_next_epoch(show, changes).is_ok());
+            journals += u64::from(self.put_with_next_epoch(journal, changes).is_ok());
         }
-        self.region_answer(region, shows)
+        self.region_answer(region, journals)
     }
 
     /// Only for a region that is down: a draining one stays so until an operator undrains it. A region that
@@ -98,17 +98,17 @@ impl Registry {
         }
     }
 
-    /// An operator's move: the show stays in the new region.
-    pub(super) fn move_show(
+    /// An operator's move: the journal stays in the new region.
+    pub(super) fn move_journal(
         &mut self,
-        id: ShowId,
+        id: JournalId,
         to: &RegionName,
         if_epoch: u64,
         changes: &mut Vec<Change>,
     ) -> Answer {
         let answer = self.relocate(id, to, if_epoch, changes);
-        if let Answer::Show(show) = &answer
-            && show.owner != show.home
+        if let Answer::Journal(journal) = &answer
+            && journal.owner != journal.home
         {
             self.pinned.insert(id);
         }
@@ -118,81 +118,81 @@ impl Registry {
     /// Keeps `prior`: the new owner settles a change of replicas that is in progress.
     pub(super) fn relocate(
         &mut self,
-        id: ShowId,
+        id: JournalId,
         to: &RegionName,
         if_epoch: u64,
         changes: &mut Vec<Change>,
     ) -> Answer {
-        let Some(mut show) = self.shows.get(id) else { return unknown_show(id) };
-        if show.owner == *to {
-            return Answer::Show(show);
+        let Some(mut journal) = self.journals.get(id) else { return unknown_journal(id) };
+        if journal.owner == *to {
+            return Answer::Journal(journal);
         }
-        if show.epoch != if_epoch {
-            return epoch_mismatch(&show, if_epoch);
+        if journal.epoch != if_epoch {
+            return epoch_mismatch(&journal, if_epoch);
         }
-        if !show.replicas.contains(to) {
+        if !journal.replicas.contains(to) {
             let reason = format!("the region `{to}` holds no replica of the show");
             return Answer::refused(Refusal::NotAReplica, reason);
         }
         if !self.is_up(to) {
             return Answer::refused(Refusal::RegionNotUp, format!("the region `{to}` is not up"));
         }
-        show.owner = to.clone();
+        journal.owner = to.clone();
         self.pinned.remove(&id);
-        self.put_with_next_epoch(show, changes).map_or_else(|refused| refused, Answer::Show)
+        self.put_with_next_epoch(journal, changes).map_or_else(|refused| refused, Answer::Journal)
     }
 
     pub(super) fn change_replicas(
         &mut self,
-        id: ShowId,
+        id: JournalId,
         replicas: &[RegionName],
         if_epoch: u64,
         changes: &mut Vec<Change>,
     ) -> Answer {
-        let Some(mut show) = self.shows.get(id) else { return unknown_show(id) };
+        let Some(mut journal) = self.journals.get(id) else { return unknown_journal(id) };
         let mut set = replicas.to_vec();
         set.sort();
         set.dedup();
-        let mut present = show.replicas.clone();
+        let mut present = journal.replicas.clone();
         present.sort();
         if set == present {
-            return Answer::Show(show);
+            return Answer::Journal(journal);
         }
-        if show.epoch != if_epoch {
-            return epoch_mismatch(&show, if_epoch);
+        if journal.epoch != if_epoch {
+            return epoch_mismatch(&journal, if_epoch);
         }
-        if !show.prior.is_empty() {
+        if !journal.prior.is_empty() {
             let reason = "another change of the show's replicas is not settled yet";
             return Answer::refused(Refusal::ChangeUnderWay, reason);
         }
-        if !set.contains(&show.owner) {
-            let reason = format!("the owner `{}` is not among the replicas", show.owner);
+        if !set.contains(&journal.owner) {
+            let reason = format!("the owner `{}` is not among the replicas", journal.owner);
             return Answer::refused(Refusal::Unfit, reason);
         }
         if let Some(unknown_name) = set.iter().find(|region| !self.knows_region(region)) {
             return unknown_region(unknown_name);
         }
-        show.prior = std::mem::replace(&mut show.replicas, set);
-        self.put_with_next_epoch(show, changes).map_or_else(|refused| refused, Answer::Show)
+        journal.prior = std::mem::replace(&mut journal.replicas, set);
+        self.put_with_next_epoch(journal, changes).map_or_else(|refused| refused, Answer::Journal)
     }
 
     /// Accepted only for the present epoch: an older leader does not know the newer replica set.
-    pub(super) fn settled(&mut self, id: ShowId, epoch: u64, changes: &mut Vec<Change>) -> Answer {
-        let Some(mut show) = self.shows.get(id) else { return unknown_show(id) };
-        if show.epoch != epoch {
-            return epoch_mismatch(&show, epoch);
+    pub(super) fn settled(&mut self, id: JournalId, epoch: u64, changes: &mut Vec<Change>) -> Answer {
+        let Some(mut journal) = self.journals.get(id) else { return unknown_journal(id) };
+        if journal.epoch != epoch {
+            return epoch_mismatch(&journal, epoch);
         }
-        if !show.prior.is_empty() {
-            show.prior.clear();
-            if let Err(error) = self.shows.put(&show) {
+        if !journal.prior.is_empty() {
+            journal.prior.clear();
+            if let Err(error) = self.journals.put(&journal) {
                 return Answer::refused(Refusal::Unfit, error.to_string());
             }
-            changes.push(Change::Show(show.clone()));
+            changes.push(Change::Journal(journal.clone()));
         }
-        Answer::Show(show)
+        Answer::Journal(journal)
     }
 
-    /// Starts a new incarnation of the region's store, and raises the epoch of every show that the store ever
+    /// Starts a new incarnation of the region's store, and raises the epoch of every journal that the store ever
     /// replicated, since it may have lost a promise for any of them.
     pub(super) fn store_lost(
         &mut self,
@@ -205,16 +205,16 @@ impl Registry {
             return self.region_answer(region, 0);
         }
         self.begin_incarnation(region, changes);
-        let mut shows = 0;
-        for id in self.shows.ever_replicated_by(region) {
-            let Some(show) = self.shows.get(id) else { continue };
-            shows += u64::from(self.put_with_next_epoch(show, changes).is_ok());
+        let mut journals = 0;
+        for id in self.journals.ever_replicated_by(region) {
+            let Some(journal) = self.journals.get(id) else { continue };
+            journals += u64::from(self.put_with_next_epoch(journal, changes).is_ok());
         }
-        self.region_answer(region, shows)
+        self.region_answer(region, journals)
     }
 
     /// Starts a new incarnation of the region's store and closes the region's sessions. Must run before the
-    /// affected shows change, so that watchers know the incarnation first.
+    /// affected journals change, so that watchers know the incarnation first.
     pub(super) fn begin_incarnation(
         &mut self,
         region: &RegionName,
@@ -235,13 +235,13 @@ impl Registry {
 
     pub(super) fn put_with_next_epoch(
         &mut self,
-        mut show: ShowRecord,
+        mut journal: JournalRecord,
         changes: &mut Vec<Change>,
-    ) -> Result<ShowRecord, Answer> {
-        show.epoch += 1;
-        self.shows.put(&show).map_err(|error| Answer::refused(Refusal::Unfit, error.to_string()))?;
-        changes.push(Change::Show(show.clone()));
-        Ok(show)
+    ) -> Result<JournalRecord, Answer> {
+        journal.epoch += 1;
+        self.journals.put(&journal).map_err(|error| Answer::refused(Refusal::Unfit, error.to_string()))?;
+        changes.push(Change::Journal(journal.clone()));
+        Ok(journal)
     }
 
     pub(super) fn is_up(&self, region: &RegionName) -> bool {
@@ -265,9 +265,9 @@ impl Registry {
         }
     }
 
-    fn region_answer(&self, region: &RegionName, shows: u64) -> Answer {
+    fn region_answer(&self, region: &RegionName, journals: u64) -> Answer {
         match self.regions.get(region) {
-            Some(known) => Answer::Region { region: known.clone(), shows },
+            Some(known) => Answer::Region { region: known.clone(), journals },
             None => unknown_region(region),
         }
     }
@@ -281,17 +281,17 @@ pub(super) fn unknown_region(region: &RegionName) -> Answer {
     Answer::refused(Refusal::UnknownRegion, format!("the region `{region}` is unknown"))
 }
 
-pub(super) fn unknown_show(id: ShowId) -> Answer {
-    Answer::refused(Refusal::UnknownShow, format!("there is no show {id}"))
+pub(super) fn unknown_journal(id: JournalId) -> Answer {
+    Answer::refused(Refusal::UnknownJournal, format!("there is no show {id}"))
 }
 
-pub(super) fn epoch_mismatch(show: &ShowRecord, expected: u64) -> Answer {
-    Answer::refused(Refusal::EpochPassed, format!("the show is at epoch {}, not {expected}", show.epoch))
+pub(super) fn epoch_mismatch(journal: &JournalRecord, expected: u64) -> Answer {
+    Answer::refused(Refusal::EpochPassed, format!("the show is at epoch {}, not {expected}", journal.epoch))
 }
 
-/// Rendezvous hashing: each show has its own order of preference of the regions, the same on every voter and
+/// Rendezvous hashing: each journal has its own order of preference of the regions, the same on every voter and
 /// in every build. FNV-1a over id and name, finalized so that all bits affect the order (splitmix64).
-pub(crate) fn preference(id: ShowId, region: &RegionName) -> u64 {
+pub(crate) fn preference(id: JournalId, region: &RegionName) -> u64 {
     let bytes = id.0.as_bytes().iter().chain(region.as_str().as_bytes());
     let hash = bytes.fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {
         (hash ^ u64::from(*byte)).wrapping_mul(0x0100_0000_01b3)

@@ -1,6 +1,6 @@
 //! Commands that change the platform as a whole: its version, and its regions.
 //!
-//! Invariant: a region is removed only when no show has it in its replica set or its prior set. So the remaining regions
+//! Invariant: a region is removed only when no journal has it in its replica set or its prior set. So the remaining regions
 //! have everything that was acknowledged.
 
 use common::RegionName;
@@ -31,7 +31,7 @@ impl Registry {
         self.platform.removed.contains(region)
     }
 
-    /// The added regions that should replicate every show.
+    /// The added regions that should replicate every journal.
     pub fn added_replicas(&self) -> impl Iterator<Item = &RegionName> {
         let added = self.platform.added.iter().map(|address| &address.name);
         added.filter(|name| !self.is_leaving(name) && !self.is_given_up(name))
@@ -78,8 +78,8 @@ impl Registry {
             }
             platform.leaving.push(name.clone());
         }
-        if self.shows.replica_counts(name).replicated > 0 {
-            // A region that returns meanwhile must get no shows.
+        if self.journals.replica_counts(name).replicated > 0 {
+            // A region that returns meanwhile must get no journals.
             region.drains = region.state == RegionState::Down;
             self.regions.insert(name.clone(), region);
             return self.set_platform(platform, changes);

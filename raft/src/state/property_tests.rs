@@ -7,14 +7,14 @@ use proptest::prelude::*;
 use super::*;
 
 const NAMES: [&str; 4] = ["ap", "eu", "sa", "us"];
-const SHOWS: usize = 4;
+const JOURNALS: usize = 4;
 
 fn region() -> impl Strategy<Value = RegionName> {
     (0..NAMES.len()).prop_map(|n| NAMES[n].parse().unwrap())
 }
 
-fn show() -> impl Strategy<Value = ShowId> {
-    (0..SHOWS).prop_map(|n| ShowId(uuid::Uuid::from_u128(n as u128 + 1)))
+fn journal() -> impl Strategy<Value = JournalId> {
+    (0..JOURNALS).prop_map(|n| JournalId(uuid::Uuid::from_u128(n as u128 + 1)))
 }
 
 fn regions() -> impl Strategy<Value = Vec<RegionName>> {
@@ -34,7 +34,7 @@ fn command() -> impl Strategy<Value = Command> {
                 region,
             })
         }),
-        (show(), region(), regions()).prop_map(|(id, home, replicas)| Command::CreateShow {
+        (journal(), region(), regions()).prop_map(|(id, home, replicas)| Command::CreateJournal {
             id,
             home,
             replicas
@@ -43,38 +43,40 @@ fn command() -> impl Strategy<Value = Command> {
         region().prop_map(|region| Command::RegionUp { region }),
         region().prop_map(|region| Command::Drain { region }),
         region().prop_map(|region| Command::Undrain { region }),
-        (show(), region(), low.clone()).prop_map(|(show, to, if_epoch)| Command::Move { show, to, if_epoch }),
-        (show(), region(), low.clone()).prop_map(|(show, to, if_epoch)| Command::Relocate {
-            show,
+        (journal(), region(), low.clone()).prop_map(|(journal, to, if_epoch)| Command::Move {
+            journal,
+            to,
+            if_epoch
+        }),
+        (journal(), region(), low.clone()).prop_map(|(journal, to, if_epoch)| Command::Relocate {
+            journal,
             to,
             if_epoch
         }),
         (1_u64..20).prop_map(|no| Command::CloseSession { no }),
-        (show(), regions(), low.clone()).prop_map(|(show, replicas, if_epoch)| Command::ChangeReplicas {
-            show,
-            replicas,
-            if_epoch
+        (journal(), regions(), low.clone()).prop_map(|(journal, replicas, if_epoch)| {
+            Command::ChangeReplicas { journal, replicas, if_epoch }
         }),
-        (show(), low.clone()).prop_map(|(show, epoch)| Command::Settled { show, epoch }),
+        (journal(), low.clone()).prop_map(|(journal, epoch)| Command::Settled { journal, epoch }),
         (region(), 0_u64..3).prop_map(|(region, incarnation)| Command::StoreLost { region, incarnation }),
         (region(), 0_u64..3).prop_map(|(region, at_risk)| Command::GiveUp { region, at_risk }),
-        (show(), region(), low).prop_map(|(show, region, if_epoch)| Command::Rejoin {
-            show,
+        (journal(), region(), low).prop_map(|(journal, region, if_epoch)| Command::Rejoin {
+            journal,
             region,
             if_epoch
         }),
     ]
 }
 
-fn records(registry: &Registry) -> BTreeMap<ShowId, ShowRecord> {
-    registry.shows_after(None, 100).into_iter().map(|show| (show.id, show)).collect()
+fn records(registry: &Registry) -> BTreeMap<JournalId, JournalRecord> {
+    registry.journals_after(None, 100).into_iter().map(|journal| (journal.id, journal)).collect()
 }
 
 /// Applies changes to a watcher's copy.
-fn follow(copy: &mut BTreeMap<ShowId, ShowRecord>, changes: &[Change]) {
+fn follow(copy: &mut BTreeMap<JournalId, JournalRecord>, changes: &[Change]) {
     for change in changes {
-        if let Change::Show(show) = change {
-            copy.insert(show.id, show.clone());
+        if let Change::Journal(journal) = change {
+            copy.insert(journal.id, journal.clone());
         }
     }
 }
@@ -103,31 +105,31 @@ proptest! {
                 prop_assert!(at_risk <= accepted);
             }
             let (old, new) = (records(&before), records(&registry));
-            for (id, show) in &new {
-                prop_assert!(show.replicas.contains(&show.owner), "{command:?} {show:?}");
+            for (id, journal) in &new {
+                prop_assert!(journal.replicas.contains(&journal.owner), "{command:?} {journal:?}");
                 let Some(was) = old.get(id) else { continue };
-                let same = (&was.owner, &was.replicas) == (&show.owner, &show.replicas);
-                prop_assert!(show.epoch == was.epoch || show.epoch == was.epoch + 1);
-                prop_assert!(same || show.epoch == was.epoch + 1, "{command:?} {was:?} {show:?}");
+                let same = (&was.owner, &was.replicas) == (&journal.owner, &journal.replicas);
+                prop_assert!(journal.epoch == was.epoch || journal.epoch == was.epoch + 1);
+                prop_assert!(same || journal.epoch == was.epoch + 1, "{command:?} {was:?} {journal:?}");
                 if matches!(command, Command::GiveUp { .. }) {
                     let settled = if was.prior.is_empty() { &was.replicas } else { &was.prior };
-                    prop_assert!(show.replicas.iter().all(|r| was.replicas.contains(r)));
-                    prop_assert!(show.prior.iter().all(|r| settled.contains(r)));
+                    prop_assert!(journal.replicas.iter().all(|r| was.replicas.contains(r)));
+                    prop_assert!(journal.prior.iter().all(|r| settled.contains(r)));
                 } else if !was.prior.is_empty() {
-                    prop_assert_eq!(&show.replicas, &was.replicas, "a second change before the first is settled");
-                    prop_assert!(show.prior == was.prior || show.prior.is_empty() && show.epoch == was.epoch);
-                } else if !show.prior.is_empty() {
-                    prop_assert_eq!(&show.prior, &was.replicas);
+                    prop_assert_eq!(&journal.replicas, &was.replicas, "a second change before the first is settled");
+                    prop_assert!(journal.prior == was.prior || journal.prior.is_empty() && journal.epoch == was.epoch);
+                } else if !journal.prior.is_empty() {
+                    prop_assert_eq!(&journal.prior, &was.replicas);
                 }
             }
             if let (Command::StoreLost { region, .. }, false) = (command, changes.is_empty()) {
-                let held = |show: &&ShowRecord| show.replicas.contains(region) || show.prior.contains(region);
-                for show in old.values().filter(held) {
-                    prop_assert_eq!(new[&show.id].epoch, show.epoch + 1);
+                let held = |journal: &&JournalRecord| journal.replicas.contains(region) || journal.prior.contains(region);
+                for journal in old.values().filter(held) {
+                    prop_assert_eq!(new[&journal.id].epoch, journal.epoch + 1);
                 }
                 prop_assert!(registry.sessions().all(|session| session.region != *region));
             }
-            // A watcher that applies the changes has all shows, and a snapshot restores the same state.
+            // A watcher that applies the changes has all journals, and a snapshot restores the same state.
             follow(&mut watcher, &changes);
             prop_assert_eq!(&watcher, &new);
             prop_assert!(Registry::from_bytes(&registry.to_bytes()).unwrap() == registry);

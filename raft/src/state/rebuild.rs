@@ -6,26 +6,28 @@
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Answer, Change, PlatformRecord, Refusal, RegionRecord, RegionState, Registry, ShowRecord, TooManyRegions,
+    Answer, Change, JournalRecord, PlatformRecord, Refusal, RegionRecord, RegionState, Registry,
+    TooManyRegions,
 };
 
-/// One step. Regions precede the shows, because watchers must know an incarnation before the epochs that follow it.
+/// One step. Regions precede the journals, because watchers must know an incarnation before the epochs that follow it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Rebuild {
-    /// Above every epoch and session number that may have been used. It becomes the epoch of the shows.
+    /// Above every epoch and session number that may have been used. It becomes the epoch of the journals.
     pub floor: u64,
     pub platform: Option<PlatformRecord>,
     pub regions: Vec<RegionRecord>,
     /// Each with the highest epoch that a store has seen.
-    pub shows: Vec<ShowRecord>,
+    #[serde(rename = "shows")]
+    pub journals: Vec<JournalRecord>,
     /// Ends all sessions; later ones get numbers above `floor`.
     pub is_last: bool,
 }
 
 impl Rebuild {
-    /// The most shows in one step.
-    pub const SHOWS_MAX: usize = 500;
+    /// The most journals in one step.
+    pub const JOURNALS_MAX: usize = 500;
 }
 
 impl Registry {
@@ -41,8 +43,8 @@ impl Registry {
             }
             changes.push(Change::Region(region.clone()));
         }
-        for found in &step.shows {
-            if let Err(error) = self.rebuild_show(found, step.floor, changes) {
+        for found in &step.journals {
+            if let Err(error) = self.rebuild_journal(found, step.floor, changes) {
                 return Answer::refused(Refusal::Unfit, error.to_string());
             }
         }
@@ -56,13 +58,13 @@ impl Registry {
         answer
     }
 
-    fn rebuild_show(
+    fn rebuild_journal(
         &mut self,
-        found: &ShowRecord,
+        found: &JournalRecord,
         floor: u64,
         changes: &mut Vec<Change>,
     ) -> Result<(), TooManyRegions> {
-        let mut show = match self.shows.get(found.id) {
+        let mut journal = match self.journals.get(found.id) {
             Some(known) if known.epoch >= floor => return Ok(()),
             // The registry knows the present replicas, which the stores only suggest.
             Some(mut known) if known.epoch >= found.epoch => {
@@ -73,25 +75,25 @@ impl Registry {
                 known
             }
             _ => {
-                // Regions that were given up become past replicas, so that they rejoin the show.
+                // Regions that were given up become past replicas, so that they rejoin the journal.
                 let rejoins = |region: &&RegionRecord| region.disowned > 0 && !self.is_removed(&region.name);
                 let replicas =
                     self.regions.values().filter(rejoins).map(|region| region.name.clone()).collect();
-                self.shows.put(&ShowRecord { replicas, ..found.clone() })?;
+                self.journals.put(&JournalRecord { replicas, ..found.clone() })?;
                 self.pinned.remove(&found.id);
                 found.clone()
             }
         };
-        show.epoch = floor;
-        self.shows.put(&show)?;
-        changes.push(Change::Show(show));
+        journal.epoch = floor;
+        self.journals.put(&journal)?;
+        changes.push(Change::Journal(journal));
         Ok(())
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use common::{RegionName, ShowId};
+    use common::{JournalId, RegionName};
 
     use super::*;
     use crate::state::{Command, OpenSession};
@@ -116,12 +118,12 @@ mod tests {
         let [eu, us, ap] = <[RegionName; 3]>::try_from(names(["eu", "us", "ap"])).unwrap();
         let mut registry = Registry::default();
         open(&mut registry, "old");
-        let [current, outdated, lost] = [(); 3].map(|()| ShowId::new(&eu));
+        let [current, outdated, lost] = [(); 3].map(|()| JournalId::from(common::ShowId::new(&eu)));
         for id in [current, outdated] {
-            let create = Command::CreateShow { id, home: eu.clone(), replicas: names(["eu"]) };
+            let create = Command::CreateJournal { id, home: eu.clone(), replicas: names(["eu"]) };
             registry.apply(2, &create, &mut Vec::new());
         }
-        let found = |id, epoch| ShowRecord {
+        let found = |id, epoch| JournalRecord {
             id,
             home: eu.clone(),
             owner: us.clone(),
@@ -135,11 +137,12 @@ mod tests {
             floor: 5000,
             platform: Some(PlatformRecord { version: 2, ..PlatformRecord::default() }),
             regions: vec![RegionRecord { incarnation: 3, ..RegionRecord::up(eu.clone()) }, given_up],
-            shows: vec![found(current, 1), found(outdated, 4), found(lost, 1)],
+            journals: vec![found(current, 1), found(outdated, 4), found(lost, 1)],
             is_last: true,
         }));
         registry.apply(3, &step, &mut Vec::new());
-        let placed = |id| registry.show(id).map(|show| (show.epoch, show.owner, show.replicas.len()));
+        let placed =
+            |id| registry.journal(id).map(|journal| (journal.epoch, journal.owner, journal.replicas.len()));
         assert_eq!(placed(current), Some((5000, eu.clone(), 1)));
         assert_eq!(
             [placed(outdated), placed(lost)],

@@ -2,16 +2,16 @@
 
 use std::fmt;
 
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use serde::{Deserialize, Serialize};
 
-/// A show's ownership.
+/// A journal's ownership.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct ShowRecord {
-    pub id: ShowId,
-    /// The region that created the show, and that owns it in normal operation.
+pub struct JournalRecord {
+    pub id: JournalId,
+    /// The region that created the journal, and that owns it in normal operation.
     pub home: RegionName,
-    /// The region that may lead the show's journal.
+    /// The region that may lead the journal.
     pub owner: RegionName,
     /// Starts at 1, and increases by one with every change of `owner` or `replicas`, and when a replica's
     /// store was lost. A rebuild of the registry raises it by far more.
@@ -176,5 +176,5 @@ pub enum Change {
     Region(RegionRecord),
     Session(SessionRecord),
     SessionClosed(u64),
-    Show(ShowRecord),
+    Journal(JournalRecord),
 }

@@ -1,24 +1,22 @@
-//! The registry's snapshot format: a JSON head with regions and sessions, which are few, then the shows as
-//! rows of fixed size. So a million shows are written in one pass, and reading them parses no text.
+//! The registry's snapshot format: a JSON head with regions and sessions, which are few, then the journals as
+//! rows of fixed size. So a million journals are written in one pass, and reading them parses no text.
 //!
-//! Layout: `MQRG`, version (u16), length of the head (u32), head, number of shows (u64), rows of
+//! Layout: `MQRG`, version (u16), length of the head (u32), head, number of journals (u64), rows of
 //! [`ROW_BYTES`]; integers in little endian.
 
 use std::collections::BTreeMap;
 
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use serde::{Deserialize, Serialize};
 
+use super::journals::{JournalTable, NO_REGIONS, Row};
 use super::record::{PlatformRecord, RegionRecord};
-use super::shows::{NO_REGIONS, Row, ShowTable};
 use super::{Registry, Session};
+use crate::legacy::SNAPSHOT_WITHOUT_PLATFORM;
 
 const MAGIC: &[u8; 4] = b"MQRG";
 /// Rows of version 1 lack the last two bytes, the former replicas.
 const VERSION: u16 = 3;
-/// Written at platform version 1, whose voters read no later one. They would ignore `platform` in the head, so they must
-/// reject the snapshots that have it.
-const VERSION_WITHOUT_PLATFORM: u16 = 2;
 const ROW_BYTES: usize = 16 + 8 + 1 + 1 + 2 + 2 + 2;
 
 /// The bytes are not a snapshot that this build can read.
@@ -34,7 +32,7 @@ struct Head {
     names: Vec<RegionName>,
     sets: Vec<Vec<u8>>,
     #[serde(default)]
-    placed: Vec<ShowId>,
+    placed: Vec<JournalId>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     platform: Option<PlatformRecord>,
 }
@@ -45,21 +43,21 @@ impl Registry {
             regions: self.regions.values().cloned().collect(),
             sessions: self.sessions.values().cloned().collect(),
             last_session: self.last_session,
-            names: self.shows.names.clone(),
-            sets: self.shows.sets.clone(),
+            names: self.journals.names.clone(),
+            sets: self.journals.sets.clone(),
             placed: self.pinned.iter().copied().collect(),
             platform: (self.platform.version > 1).then(|| self.platform.clone()),
         };
-        let version = if head.platform.is_some() { VERSION } else { VERSION_WITHOUT_PLATFORM };
+        let version = if head.platform.is_some() { VERSION } else { SNAPSHOT_WITHOUT_PLATFORM };
         let head = serde_json::to_vec(&head).expect("plain structs can be serialized");
-        let mut bytes = Vec::with_capacity(18 + head.len() + self.shows.rows.len() * ROW_BYTES);
+        let mut bytes = Vec::with_capacity(18 + head.len() + self.journals.rows.len() * ROW_BYTES);
         bytes.extend_from_slice(MAGIC);
         bytes.extend_from_slice(&version.to_le_bytes());
         let head_len = u32::try_from(head.len()).expect("regions and sessions take far less than 4 GiB");
         bytes.extend_from_slice(&head_len.to_le_bytes());
         bytes.extend_from_slice(&head);
-        bytes.extend_from_slice(&(self.shows.rows.len() as u64).to_le_bytes());
-        for (id, row) in &self.shows.rows {
+        bytes.extend_from_slice(&(self.journals.rows.len() as u64).to_le_bytes());
+        for (id, row) in &self.journals.rows {
             bytes.extend_from_slice(id);
             bytes.extend_from_slice(&row.epoch.to_le_bytes());
             bytes.extend_from_slice(&[row.home, row.owner]);
@@ -82,8 +80,8 @@ impl Registry {
         let head_len = u32::from_le_bytes(reader.array()?) as usize;
         let head: Head = serde_json::from_slice(reader.take(head_len)?)
             .map_err(|e| BadSnapshot(format!("invalid head: {e}")))?;
-        let mut shows = ShowTable { names: head.names, sets: head.sets, rows: BTreeMap::new() };
-        if shows.sets.iter().flatten().any(|name| usize::from(*name) >= shows.names.len()) {
+        let mut journals = JournalTable { names: head.names, sets: head.sets, rows: BTreeMap::new() };
+        if journals.sets.iter().flatten().any(|name| usize::from(*name) >= journals.names.len()) {
             return Err(BadSnapshot("a set names an unknown region".into()));
         }
         let count = u64::from_le_bytes(reader.array()?);
@@ -96,7 +94,7 @@ impl Registry {
             let prior = u16::from_le_bytes(reader.array()?);
             let past = if version == 1 { NO_REGIONS } else { u16::from_le_bytes(reader.array()?) };
             let row = Row { epoch, home, owner, replicas, prior, past };
-            if !shows.is_consistent(row) {
+            if !journals.is_consistent(row) {
                 return Err(BadSnapshot("a show names an unknown region".into()));
             }
             rows.push((id, row));
@@ -105,13 +103,13 @@ impl Registry {
             return Err(BadSnapshot("unexpected bytes at the end".into()));
         }
         // Collecting sorted rows builds the map with full nodes and without splits.
-        shows.rows = rows.into_iter().collect();
+        journals.rows = rows.into_iter().collect();
         Ok(Self {
             platform: head.platform.unwrap_or_default(),
             regions: head.regions.into_iter().map(|r| (r.name.clone(), r)).collect(),
             sessions: head.sessions.into_iter().map(|s| (s.record.no, s)).collect(),
             last_session: head.last_session,
-            shows,
+            journals,
             pinned: head.placed.into_iter().collect(),
         })
     }

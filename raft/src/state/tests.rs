@@ -24,8 +24,8 @@ fn key(kid: &str, byte: u8) -> TicketKey {
     TicketKey { kid: kid.into(), public_key: [byte; 32] }
 }
 
-fn create(id: ShowId, home: &str) -> Command {
-    Command::CreateShow { id, home: region(home), replicas: all() }
+fn create(id: JournalId, home: &str) -> Command {
+    Command::CreateJournal { id, home: region(home), replicas: all() }
 }
 
 fn apply(registry: &mut Registry, index: u64, command: &Command) -> (Answer, Vec<Change>) {
@@ -99,21 +99,21 @@ fn ticket_keys_are_kept_for_ever_and_never_replaced() {
 }
 
 #[test]
-fn a_show_is_created_once() {
+fn a_journal_is_created_once() {
     let mut registry = Registry::default();
-    let id = ShowId::new(&region("eu"));
+    let id = common::JournalId::from(common::ShowId::new(&region("eu")));
     let (answer, changes) = apply(&mut registry, 1, &create(id, "eu"));
-    let Answer::Show(record) = answer else { panic!("{answer:?}") };
+    let Answer::Journal(record) = answer else { panic!("{answer:?}") };
     assert_eq!((record.owner.as_str(), record.epoch, record.replicas.len()), ("eu", 1, 3));
-    assert_eq!(changes, vec![Change::Show(record.clone())]);
+    assert_eq!(changes, vec![Change::Journal(record.clone())]);
 
     let (answer, changes) = apply(&mut registry, 2, &create(id, "us"));
-    assert_eq!((answer, changes), (Answer::Show(record.clone()), vec![]));
-    assert_eq!(registry.show(id), Some(record));
+    assert_eq!((answer, changes), (Answer::Journal(record.clone()), vec![]));
+    assert_eq!(registry.journal(id), Some(record));
 
-    let unknown_home = create(ShowId::new(&region("eu")), "mars");
+    let unknown_home = create(common::JournalId::from(common::ShowId::new(&region("eu"))), "mars");
     assert!(matches!(apply(&mut registry, 3, &unknown_home).0, Answer::Refused { .. }));
-    assert_eq!(registry.show_count(), 1);
+    assert_eq!(registry.journal_count(), 1);
 }
 
 #[test]
@@ -121,11 +121,15 @@ fn a_snapshot_restores_the_state_and_damaged_ones_are_rejected() {
     let mut registry = Registry::default();
     apply(&mut registry, 1, &open("eu", "http://eu", "a"));
     for index in 2..500 {
-        apply(&mut registry, index, &create(ShowId::new(&region("us")), "us"));
+        apply(
+            &mut registry,
+            index,
+            &create(common::JournalId::from(common::ShowId::new(&region("us"))), "us"),
+        );
     }
-    let mut moved = registry.shows_after(None, 1).remove(0);
+    let mut moved = registry.journals_after(None, 1).remove(0);
     (moved.owner, moved.epoch, moved.prior) = (region("ap"), 7, vec![region("eu"), region("us")]);
-    registry.shows.put(&moved).unwrap();
+    registry.journals.put(&moved).unwrap();
 
     let bytes = registry.to_bytes();
     assert_eq!(Registry::from_bytes(&bytes).unwrap(), registry);
@@ -143,14 +147,18 @@ fn a_snapshot_restores_the_state_and_damaged_ones_are_rejected() {
 }
 
 #[test]
-fn pages_cover_every_show_once() {
+fn pages_cover_every_journal_once() {
     let mut registry = Registry::default();
     for index in 1..=1000 {
-        apply(&mut registry, index, &create(ShowId::new(&region("eu")), "eu"));
+        apply(
+            &mut registry,
+            index,
+            &create(common::JournalId::from(common::ShowId::new(&region("eu"))), "eu"),
+        );
     }
     let (mut after, mut seen) = (None, Vec::new());
     loop {
-        let page = registry.shows_after(after, 64);
+        let page = registry.journals_after(after, 64);
         let Some(last) = page.last() else { break };
         after = Some(last.id);
         seen.extend(page.into_iter().map(|s| s.id));
@@ -161,7 +169,7 @@ fn pages_cover_every_show_once() {
 
 #[test]
 fn an_entry_of_an_unknown_format_is_rejected_not_skipped() {
-    let proposal = Proposal::new(create(ShowId::new(&region("eu")), "eu"));
+    let proposal = Proposal::new(create(common::JournalId::from(common::ShowId::new(&region("eu"))), "eu"));
     let text = serde_json::to_string(&proposal).unwrap();
     assert_eq!(serde_json::from_str::<Proposal>(&text).unwrap(), proposal);
     assert!(serde_json::from_str::<Proposal>(&text.replace("\"v\":1", "\"v\":9")).is_err());
@@ -170,11 +178,11 @@ fn an_entry_of_an_unknown_format_is_rejected_not_skipped() {
 
 #[test]
 fn the_number_of_regions_is_limited() {
-    let mut table = ShowTable::default();
-    let put = |table: &mut ShowTable, n: usize| {
+    let mut table = JournalTable::default();
+    let put = |table: &mut JournalTable, n: usize| {
         let name = region(&format!("r{n}"));
-        let (id, owner) = (ShowId::new(&name), name.clone());
-        table.put(&ShowRecord { id, home: name, owner, epoch: 1, replicas: vec![], prior: vec![] })
+        let (id, owner) = (common::JournalId::from(common::ShowId::new(&name)), name.clone());
+        table.put(&JournalRecord { id, home: name, owner, epoch: 1, replicas: vec![], prior: vec![] })
     };
     for n in 0..255 {
         put(&mut table, n).unwrap();
@@ -191,9 +199,9 @@ fn three_regions() -> Registry {
     registry
 }
 
-fn show_in(answer: &Answer) -> &ShowRecord {
+fn journal_in(answer: &Answer) -> &JournalRecord {
     match answer {
-        Answer::Show(show) => show,
+        Answer::Journal(journal) => journal,
         other => panic!("not a show: {other:?}"),
     }
 }
@@ -203,19 +211,20 @@ fn is_refused(registry: &mut Registry, command: &Command) -> bool {
 }
 
 #[test]
-fn a_lost_regions_shows_are_distributed_over_regions_that_are_up() {
+fn a_lost_regions_journals_are_distributed_over_regions_that_are_up() {
     let mut registry = three_regions();
-    let ids: Vec<ShowId> = (0..300).map(|_| ShowId::new(&region("eu"))).collect();
+    let ids: Vec<JournalId> =
+        (0..300).map(|_| common::JournalId::from(common::ShowId::new(&region("eu")))).collect();
     for id in &ids {
         apply(&mut registry, 10, &create(*id, "eu"));
     }
     let down = Command::RegionDown { region: region("eu") };
     let mut twin = registry.clone();
     let (answer, changes) = apply(&mut registry, 11, &down);
-    assert!(matches!(&answer, Answer::Region { region, shows: 300 } if region.state == RegionState::Down));
+    assert!(matches!(&answer, Answer::Region { region, journals: 300 } if region.state == RegionState::Down));
     assert_eq!(changes.len(), 301);
     let of = |registry: &Registry, name: &str| {
-        ids.iter().filter(|id| registry.show(**id).unwrap().owner == region(name)).count()
+        ids.iter().filter(|id| registry.journal(**id).unwrap().owner == region(name)).count()
     };
     assert!(
         of(&registry, "ap") > 100 && of(&registry, "us") > 100,
@@ -223,7 +232,7 @@ fn a_lost_regions_shows_are_distributed_over_regions_that_are_up() {
         of(&registry, "ap"),
         of(&registry, "us")
     );
-    assert!(ids.iter().all(|id| registry.show(*id).unwrap().epoch == 2));
+    assert!(ids.iter().all(|id| registry.journal(*id).unwrap().epoch == 2));
     apply(&mut twin, 99, &down);
     assert_eq!(twin, registry, "every voter chooses the same owners");
     assert_eq!(apply(&mut registry, 12, &down).1, [], "a repeat changes nothing");
@@ -233,27 +242,31 @@ fn a_lost_regions_shows_are_distributed_over_regions_that_are_up() {
     assert_eq!((of(&registry, "us"), of(&registry, "ap")), (300, 0));
     assert!(moved_before > 0 && is_refused(&mut registry, &Command::RegionDown { region: region("us") }));
     let (answer, _) = apply(&mut registry, 14, &Command::RegionUp { region: region("eu") });
-    assert!(matches!(answer, Answer::Region { region, shows: 0 } if region.state == RegionState::Up));
+    assert!(matches!(answer, Answer::Region { region, journals: 0 } if region.state == RegionState::Up));
     assert_eq!(of(&registry, "us"), 300, "shows return by separate moves");
 }
 
 #[test]
 fn a_move_needs_the_present_epoch_and_a_replica_that_is_up() {
     let mut registry = three_regions();
-    let id = ShowId::new(&region("eu"));
+    let id = common::JournalId::from(common::ShowId::new(&region("eu")));
     apply(&mut registry, 10, &create(id, "eu"));
-    let to = |name: &str, if_epoch| Command::Move { show: id, to: region(name), if_epoch };
-    assert_eq!(show_in(&apply(&mut registry, 11, &to("us", 1)).0).epoch, 2);
-    assert_eq!(show_in(&apply(&mut registry, 12, &to("us", 1)).0).epoch, 2, "a repeat");
+    let to = |name: &str, if_epoch| Command::Move { journal: id, to: region(name), if_epoch };
+    assert_eq!(journal_in(&apply(&mut registry, 11, &to("us", 1)).0).epoch, 2);
+    assert_eq!(journal_in(&apply(&mut registry, 12, &to("us", 1)).0).epoch, 2, "a repeat");
     assert!(is_refused(&mut registry, &to("ap", 1)), "a second move with the same epoch");
     assert!(is_refused(&mut registry, &to("mars", 2)));
     apply(&mut registry, 13, &Command::Drain { region: region("ap") });
     assert!(is_refused(&mut registry, &to("ap", 2)), "it drains");
     assert!(is_refused(&mut registry, &Command::RegionUp { region: region("ap") }));
     apply(&mut registry, 14, &Command::Undrain { region: region("ap") });
-    assert_eq!(show_in(&apply(&mut registry, 15, &to("ap", 2)).0).epoch, 3);
-    let unknown_show = Command::Move { show: ShowId::new(&region("eu")), to: region("us"), if_epoch: 1 };
-    assert!(is_refused(&mut registry, &unknown_show));
+    assert_eq!(journal_in(&apply(&mut registry, 15, &to("ap", 2)).0).epoch, 3);
+    let unknown_journal = Command::Move {
+        journal: common::JournalId::from(common::ShowId::new(&region("eu"))),
+        to: region("us"),
+        if_epoch: 1,
+    };
+    assert!(is_refused(&mut registry, &unknown_journal));
     for name in ["eu", "us"] {
         apply(&mut registry, 16, &Command::Drain { region: region(name) });
     }
@@ -263,44 +276,44 @@ fn a_move_needs_the_present_epoch_and_a_replica_that_is_up() {
 #[test]
 fn the_previous_replica_set_is_kept_until_the_present_leader_settles() {
     let mut registry = three_regions();
-    let id = ShowId::new(&region("eu"));
+    let id = common::JournalId::from(common::ShowId::new(&region("eu")));
     apply(&mut registry, 10, &create(id, "eu"));
     let change = |names: &[&str], if_epoch| Command::ChangeReplicas {
-        show: id,
+        journal: id,
         replicas: names.iter().copied().map(region).collect(),
         if_epoch,
     };
     assert!(is_refused(&mut registry, &change(&["ap", "us"], 1)), "without the owner");
     assert!(is_refused(&mut registry, &change(&["eu", "mars"], 1)));
     let (answer, _) = apply(&mut registry, 11, &change(&["us", "eu"], 1));
-    assert_eq!((show_in(&answer).epoch, &show_in(&answer).prior), (2, &all()));
+    assert_eq!((journal_in(&answer).epoch, &journal_in(&answer).prior), (2, &all()));
     assert!(is_refused(&mut registry, &change(&["eu"], 2)), "not settled");
-    let to_us = Command::Move { show: id, to: region("us"), if_epoch: 2 };
-    assert_eq!(show_in(&apply(&mut registry, 12, &to_us).0).prior, all(), "a change of owner keeps it");
-    assert!(is_refused(&mut registry, &Command::Settled { show: id, epoch: 2 }), "from an older leader");
-    let (answer, changes) = apply(&mut registry, 13, &Command::Settled { show: id, epoch: 3 });
-    assert_eq!((show_in(&answer).prior.len(), show_in(&answer).epoch, changes.len()), (0, 3, 1));
-    assert_eq!(apply(&mut registry, 14, &Command::Settled { show: id, epoch: 3 }).1, []);
+    let to_us = Command::Move { journal: id, to: region("us"), if_epoch: 2 };
+    assert_eq!(journal_in(&apply(&mut registry, 12, &to_us).0).prior, all(), "a change of owner keeps it");
+    assert!(is_refused(&mut registry, &Command::Settled { journal: id, epoch: 2 }), "from an older leader");
+    let (answer, changes) = apply(&mut registry, 13, &Command::Settled { journal: id, epoch: 3 });
+    assert_eq!((journal_in(&answer).prior.len(), journal_in(&answer).epoch, changes.len()), (0, 3, 1));
+    assert_eq!(apply(&mut registry, 14, &Command::Settled { journal: id, epoch: 3 }).1, []);
 }
 
 #[test]
-fn a_lost_store_raises_the_epoch_of_every_show_it_ever_replicated() {
+fn a_lost_store_raises_the_epoch_of_every_journal_it_ever_replicated() {
     let mut registry = three_regions();
-    let [was, is, never] = [(); 3].map(|()| ShowId::new(&region("eu")));
+    let [was, is, never] = [(); 3].map(|()| common::JournalId::from(common::ShowId::new(&region("eu"))));
     apply(&mut registry, 10, &create(was, "eu"));
     apply(&mut registry, 10, &create(is, "eu"));
-    let only = Command::CreateShow { id: never, home: region("eu"), replicas: vec![region("eu")] };
+    let only = Command::CreateJournal { id: never, home: region("eu"), replicas: vec![region("eu")] };
     apply(&mut registry, 10, &only);
     let without_us = vec![region("ap"), region("eu")];
-    apply(&mut registry, 11, &Command::ChangeReplicas { show: was, replicas: without_us, if_epoch: 1 });
-    apply(&mut registry, 12, &Command::Settled { show: was, epoch: 2 });
+    apply(&mut registry, 11, &Command::ChangeReplicas { journal: was, replicas: without_us, if_epoch: 1 });
+    apply(&mut registry, 12, &Command::Settled { journal: was, epoch: 2 });
 
     let lost = Command::StoreLost { region: region("us"), incarnation: 0 };
     let (answer, changes) = apply(&mut registry, 13, &lost);
-    assert!(matches!(&answer, Answer::Region { region, shows: 2 } if region.incarnation == 1));
+    assert!(matches!(&answer, Answer::Region { region, journals: 2 } if region.incarnation == 1));
     assert!(matches!(&changes[0], Change::Region(r) if r.incarnation == 1), "sent before the shows");
     assert!(matches!(&changes[1], Change::SessionClosed(_)));
-    let epoch = |id| registry.show(id).unwrap().epoch;
+    let epoch = |id| registry.journal(id).unwrap().epoch;
     assert_eq!([epoch(was), epoch(is), epoch(never)], [3, 2, 1]);
     assert_eq!(apply(&mut registry.clone(), 14, &lost).1, [], "a second report has no effect");
     assert_eq!(Registry::from_bytes(&registry.to_bytes()).unwrap(), registry);
@@ -309,7 +322,7 @@ fn a_lost_store_raises_the_epoch_of_every_show_it_ever_replicated() {
 #[test]
 fn commands_use_the_lowest_format_that_contains_them() {
     let format = |command| serde_json::to_value(Proposal::new(command)).unwrap()["v"].clone();
-    assert_eq!(format(create(ShowId::new(&region("eu")), "eu")), 1);
+    assert_eq!(format(create(common::JournalId::from(common::ShowId::new(&region("eu"))), "eu")), 1);
     let down = Command::RegionDown { region: region("eu") };
     assert_eq!(format(down.clone()), 2);
     assert_eq!(format(Command::Batch(vec![open("eu", "http://eu", "a"), down])), 2);
@@ -317,14 +330,14 @@ fn commands_use_the_lowest_format_that_contains_them() {
 }
 
 #[test]
-fn shows_moved_by_an_operator_are_pinned_and_stored_in_snapshots() {
+fn journals_moved_by_an_operator_are_pinned_and_stored_in_snapshots() {
     let mut registry = three_regions();
-    let [pinned, drained] = [(); 2].map(|()| ShowId::new(&region("eu")));
+    let [pinned, drained] = [(); 2].map(|()| common::JournalId::from(common::ShowId::new(&region("eu"))));
     for id in [pinned, drained] {
         apply(&mut registry, 10, &create(id, "eu"));
     }
-    apply(&mut registry, 11, &Command::Move { show: pinned, to: region("us"), if_epoch: 1 });
-    apply(&mut registry, 12, &Command::Relocate { show: drained, to: region("us"), if_epoch: 1 });
+    apply(&mut registry, 11, &Command::Move { journal: pinned, to: region("us"), if_epoch: 1 });
+    apply(&mut registry, 12, &Command::Relocate { journal: drained, to: region("us"), if_epoch: 1 });
     assert!(registry.is_pinned(pinned) && !registry.is_pinned(drained));
     assert_eq!(Registry::from_bytes(&registry.to_bytes()).unwrap(), registry);
     let away = |owner: &RegionName, home: &RegionName| owner != home;
@@ -335,8 +348,11 @@ fn shows_moved_by_an_operator_are_pinned_and_stored_in_snapshots() {
     assert_eq!(registry.search(Some(first[0].id), 10, away, none).0.len(), 1);
     apply(&mut registry, 13, &Command::RegionDown { region: region("us") });
     assert!(!registry.is_pinned(pinned), "the loss of its region unpins the show");
-    let back =
-        Command::Move { show: drained, to: region("eu"), if_epoch: registry.show(drained).unwrap().epoch };
+    let back = Command::Move {
+        journal: drained,
+        to: region("eu"),
+        if_epoch: registry.journal(drained).unwrap().epoch,
+    };
     apply(&mut registry, 14, &back);
     assert!(!registry.is_pinned(drained), "a show in its home region is not pinned");
 }
@@ -367,15 +383,15 @@ fn closing_a_session_twice_has_no_effect() {
 }
 
 fn give_up(registry: &mut Registry, index: u64, name: &str) -> (u64, u64) {
-    let seen = at_risk(&registry.shows, &region(name), |r| registry.is_given_up(r), 10).1;
+    let seen = at_risk(&registry.journals, &region(name), |r| registry.is_given_up(r), 10).1;
     if let Some(one_less) = seen.checked_sub(1).filter(|_| !registry.is_given_up(&region(name))) {
         let accepts_too_few = Command::GiveUp { region: region(name), at_risk: one_less };
         assert!(is_refused(registry, &accepts_too_few), "more shows are at risk than accepted");
     }
     match apply(registry, index, &Command::GiveUp { region: region(name), at_risk: seen }).0 {
-        Answer::GivenUp { shows, at_risk, .. } => {
+        Answer::GivenUp { journals, at_risk, .. } => {
             assert_eq!(at_risk, seen, "as predicted");
-            (shows, at_risk)
+            (journals, at_risk)
         }
         other => panic!("{other:?}"),
     }
@@ -384,7 +400,10 @@ fn give_up(registry: &mut Registry, index: u64, name: &str) -> (u64, u64) {
 #[test]
 fn one_of_three_regions_is_given_up_without_risk_but_not_a_second_one() {
     let mut registry = three_regions();
-    let (id, settled) = (ShowId::new(&region("us")), ShowId::new(&region("us")));
+    let (id, settled) = (
+        common::JournalId::from(common::ShowId::new(&region("us"))),
+        common::JournalId::from(common::ShowId::new(&region("us"))),
+    );
     apply(&mut registry, 10, &create(id, "us"));
     apply(&mut registry, 11, &create(settled, "us"));
     assert!(is_refused(&mut registry, &Command::GiveUp { region: region("us"), at_risk: 0 }), "it is up");
@@ -394,19 +413,19 @@ fn one_of_three_regions_is_given_up_without_risk_but_not_a_second_one() {
         (2, 0),
         "each majority of three includes one of the other two"
     );
-    let show = registry.show(id).unwrap();
-    assert_eq!((show.replicas.len(), show.prior.len(), show.epoch), (2, 3, 3), "{show:?}");
+    let journal = registry.journal(id).unwrap();
+    assert_eq!((journal.replicas.len(), journal.prior.len(), journal.epoch), (2, 3, 3), "{journal:?}");
     assert_eq!(give_up(&mut registry, 14, "us"), (0, 0), "repeated");
 
-    // The two remaining regions have settled one of the shows, but not the other.
-    apply(&mut registry, 15, &Command::Settled { show: settled, epoch: 3 });
+    // The two remaining regions have settled one of the journals, but not the other.
+    apply(&mut registry, 15, &Command::Settled { journal: settled, epoch: 3 });
     apply(&mut registry, 16, &Command::RegionDown { region: region("ap") });
     let before = registry.region(&region("ap")).unwrap().incarnation;
     assert_eq!(give_up(&mut registry, 17, "ap"), (2, 1));
     for id in [id, settled] {
-        let show = registry.show(id).unwrap();
+        let journal = registry.journal(id).unwrap();
         assert_eq!(
-            (show.owner, show.replicas, show.prior.contains(&region("us"))),
+            (journal.owner, journal.replicas, journal.prior.contains(&region("us"))),
             (region("eu"), vec![region("eu")], false)
         );
     }
@@ -414,62 +433,62 @@ fn one_of_three_regions_is_given_up_without_risk_but_not_a_second_one() {
     assert!(ap.given_up && ap.incarnation == before + 1 && ap.disowned == ap.incarnation);
     assert!(registry.sessions().all(|session| session.region == region("eu")));
 
-    // New shows do not use the regions given up, but record them as past replicas.
-    let late = ShowId::new(&region("eu"));
+    // New journals do not use the regions given up, but record them as past replicas.
+    let late = common::JournalId::from(common::ShowId::new(&region("eu")));
     apply(&mut registry, 18, &create(late, "eu"));
-    assert_eq!(registry.show(late).unwrap().replicas, [region("eu")]);
+    assert_eq!(registry.journal(late).unwrap().replicas, [region("eu")]);
     assert_eq!(registry.past_replicas(late), [region("ap"), region("us")]);
     let reloaded = Registry::from_bytes(&registry.to_bytes()).unwrap();
     assert!(reloaded == registry);
 }
 
 #[test]
-fn regions_rejoin_a_show_one_at_a_time() {
+fn regions_rejoin_a_journal_one_at_a_time() {
     let mut registry = three_regions();
-    let id = ShowId::new(&region("us"));
+    let id = common::JournalId::from(common::ShowId::new(&region("us")));
     apply(&mut registry, 10, &create(id, "us"));
     for (index, name) in [(11, "us"), (13, "ap")] {
         apply(&mut registry, index, &Command::RegionDown { region: region(name) });
         give_up(&mut registry, index + 1, name);
     }
-    let epoch = |registry: &Registry| registry.show(id).unwrap().epoch;
-    let rejoin = |name: &str, if_epoch| Command::Rejoin { show: id, region: region(name), if_epoch };
+    let epoch = |registry: &Registry| registry.journal(id).unwrap().epoch;
+    let rejoin = |name: &str, if_epoch| Command::Rejoin { journal: id, region: region(name), if_epoch };
     let now = epoch(&registry);
-    apply(&mut registry, 20, &Command::Settled { show: id, epoch: now });
+    apply(&mut registry, 20, &Command::Settled { journal: id, epoch: now });
     assert!(is_refused(&mut registry, &rejoin("us", now)), "it is still down");
     for name in ["us", "ap"] {
         apply(&mut registry, 21, &Command::RegionUp { region: region(name) });
         assert!(!registry.is_given_up(&region(name)));
     }
     apply(&mut registry, 22, &rejoin("us", now));
-    assert_eq!(registry.show(id).unwrap().prior, [region("eu")]);
+    assert_eq!(registry.journal(id).unwrap().prior, [region("eu")]);
     assert!(is_refused(&mut registry, &rejoin("ap", now + 1)), "the first is not settled");
-    apply(&mut registry, 23, &Command::Settled { show: id, epoch: now + 1 });
+    apply(&mut registry, 23, &Command::Settled { journal: id, epoch: now + 1 });
     apply(&mut registry, 24, &rejoin("ap", now + 1));
-    assert_eq!(registry.show(id).unwrap().replicas, all());
+    assert_eq!(registry.journal(id).unwrap().replicas, all());
     assert!(registry.past_replicas(id).is_empty());
 }
 
 #[test]
-fn giving_up_the_only_complete_replica_puts_the_show_at_risk() {
+fn giving_up_the_only_complete_replica_puts_the_journal_at_risk() {
     let mut registry = three_regions();
-    let id = ShowId::new(&region("eu"));
-    let create = Command::CreateShow { id, home: region("eu"), replicas: vec![region("eu")] };
+    let id = common::JournalId::from(common::ShowId::new(&region("eu")));
+    let create = Command::CreateJournal { id, home: region("eu"), replicas: vec![region("eu")] };
     apply(&mut registry, 10, &create);
     // Another region becomes a replica, but has no data yet: the change is not settled.
     let replicas = vec![region("eu"), region("ap")];
-    apply(&mut registry, 11, &Command::ChangeReplicas { show: id, replicas, if_epoch: 1 });
+    apply(&mut registry, 11, &Command::ChangeReplicas { journal: id, replicas, if_epoch: 1 });
     apply(&mut registry, 12, &Command::RegionDown { region: region("eu") });
     assert_eq!(give_up(&mut registry, 13, "eu"), (1, 1));
-    assert_eq!(registry.show(id).unwrap().replicas, [region("ap")]);
+    assert_eq!(registry.journal(id).unwrap().replicas, [region("ap")]);
 
-    // A show without another replica waits for its region.
-    let alone = ShowId::new(&region("us"));
-    let create = Command::CreateShow { id: alone, home: region("us"), replicas: vec![region("us")] };
+    // A journal without another replica waits for its region.
+    let alone = common::JournalId::from(common::ShowId::new(&region("us")));
+    let create = Command::CreateJournal { id: alone, home: region("us"), replicas: vec![region("us")] };
     apply(&mut registry, 14, &create);
     apply(&mut registry, 15, &Command::RegionDown { region: region("us") });
     assert_eq!(give_up(&mut registry, 16, "us"), (0, 1));
-    assert_eq!(registry.show(alone).unwrap().replicas, [region("us")]);
+    assert_eq!(registry.journal(alone).unwrap().replicas, [region("us")]);
 }
 
 #[test]

@@ -73,7 +73,7 @@ impl SharedRegistry {
         self.applied.read().expect("no code panics while holding it")
     }
 
-    /// Replaces the membership and raises the epoch of every show; see [`crate::recovery`].
+    /// Replaces the membership and raises the epoch of every journal; see [`crate::recovery`].
     pub fn recover(&self, membership: Membership, epochs: u64) {
         let mut applied = self.write();
         applied.membership = membership;
@@ -162,7 +162,7 @@ impl RaftStateMachine<TypeConfig> for StateMachine {
     }
 
     async fn get_snapshot_builder(&mut self) -> Builder {
-        // Encoded here, while no entry can be applied, to get a consistent state: 30 MB for a million shows,
+        // Encoded here, while no entry can be applied, to get a consistent state: 30 MB for a million journals,
         // written in one pass.
         let applied = self.shared.read();
         let meta = SnapshotMeta {

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use openraft::storage::{RaftLogStorage, RaftLogStorageExt, RaftStateMachine};
 use openraft::testing::{StoreBuilder, Suite};
 use openraft::{CommittedLeaderId, EntryPayload, RaftLogReader, RaftSnapshotBuilder};
@@ -35,7 +35,11 @@ fn openrafts_storage_suite_passes() {
 
 fn create(index: u64) -> Entry {
     let eu: RegionName = "eu".parse().unwrap();
-    let command = Command::CreateShow { id: ShowId::new(&eu), home: eu.clone(), replicas: vec![eu] };
+    let command = Command::CreateJournal {
+        id: JournalId::from(common::ShowId::new(&eu)),
+        home: eu.clone(),
+        replicas: vec![eu],
+    };
     Entry { log_id: log_id(index), payload: EntryPayload::Normal(Proposal::new(command)) }
 }
 
@@ -84,10 +88,10 @@ async fn all_data_survives_reopening() {
     assert_eq!((state.last_purged_log_id, state.last_log_id), (Some(log_id(6)), Some(log_id(20))));
     assert_eq!(log.try_get_log_entries(..).await.unwrap(), entries[6..]);
     assert_eq!(machine.applied_state().await.unwrap().0, Some(log_id(10)), "from the snapshot");
-    assert_eq!(machine.shared().read().registry.show_count(), 10);
+    assert_eq!(machine.shared().read().registry.journal_count(), 10);
     let answers = machine.apply(entries[10..].to_vec()).await.unwrap();
-    assert!(answers.iter().all(|a| matches!(a, Answer::Show(_))));
-    assert_eq!(machine.shared().read().registry.show_count(), 20);
+    assert!(answers.iter().all(|a| matches!(a, Answer::Journal(_))));
+    assert_eq!(machine.shared().read().registry.journal_count(), 20);
 }
 
 #[tokio::test]
@@ -113,7 +117,7 @@ async fn an_invalid_snapshot_is_rejected_and_changes_nothing() {
     bytes.truncate(bytes.len() - 1);
     let broken = Box::new(std::io::Cursor::new(bytes));
     assert!(machine.install_snapshot(&good.meta, broken).await.is_err());
-    assert_eq!(machine.shared().read().registry.show_count(), 1);
+    assert_eq!(machine.shared().read().registry.journal_count(), 1);
     assert_eq!(machine.get_current_snapshot().await.unwrap().unwrap().meta, good.meta);
 }
 

@@ -8,7 +8,7 @@ use common::tls::{Certificates, Tls};
 use raft::client::{HeartbeatReport, RegistryClient, RegistryError};
 use tokio_util::sync::CancellationToken;
 
-use crate::support::{Group, new_show, region, until};
+use crate::support::{Group, new_journal, region, until};
 
 fn files(authority: &Authority, holder: &Holder, folder: &Path) -> Certificates {
     let issued = authority.issue(holder).unwrap();
@@ -73,14 +73,14 @@ async fn each_caller_may_only_do_what_its_certificate_permits() {
     // At each voter, so that some calls are forwarded to the leader, with a voter's certificate.
     let url = "http://127.0.0.1:1";
     let session = regional.open_session(&eu, url, "", Vec::new()).await.unwrap();
-    let show = new_show("eu");
-    regional.create_show(show, &eu).await.unwrap();
+    let journal = new_journal("eu");
+    regional.create_journal(journal, &eu).await.unwrap();
     for voter in &tls_group.group.voters {
         let tls = tls_group.authority.tls(&Holder::Regional(eu.clone())).unwrap();
         let at = RegistryClient::new(&[voter.url()], &tls).unwrap();
         let beat = HeartbeatReport { healthy: true, caught_up: true };
         at.send_heartbeat(session, &eu, beat, None, Duration::from_secs(5)).await.unwrap();
-        assert_eq!(at.get_show(show).await.unwrap().unwrap().owner, eu);
+        assert_eq!(at.get_journal(journal).await.unwrap().unwrap().owner, eu);
     }
 
     // Calls in the name of another region.
@@ -93,8 +93,8 @@ async fn each_caller_may_only_do_what_its_certificate_permits() {
     // A gateway may read and watch, but not send commands.
     let gateway = tls_group.client_with_certificate(&Holder::Gateway(eu.clone()));
     let view = gateway.watch(CancellationToken::new());
-    until("the gateway's copy", async || view.show(show)).await;
-    assert_denied(gateway.create_show(new_show("eu"), &eu).await);
+    until("the gateway's copy", async || view.journal(journal)).await;
+    assert_denied(gateway.create_journal(new_journal("eu"), &eu).await);
     assert_denied(gateway.open_session(&eu, url, "", Vec::new()).await);
     assert_denied(gateway.drain(&eu).await);
 }

@@ -2,18 +2,18 @@
 
 use std::time::{Duration, Instant};
 
-use common::ShowId;
+use common::JournalId;
 use common::proto::registry::registry_client::RegistryClient as GrpcClient;
 use common::proto::registry::{CreateShowRequest, OpenSessionRequest, TicketKey};
 use raft::client::{RegistryClient, RegistryError};
 use tokio_util::sync::CancellationToken;
 use tonic::Code;
 
-use crate::support::{Group, create_shows, new_show, region, until};
+use crate::support::{Group, create_journals, new_journal, region, until};
 
-async fn assert_all_there(client: &RegistryClient, shows: &[ShowId]) {
-    for id in shows {
-        assert!(client.get_show(*id).await.unwrap().is_some(), "{id} was acknowledged and is missing");
+async fn assert_all_there(client: &RegistryClient, journals: &[JournalId]) {
+    for id in journals {
+        assert!(client.get_journal(*id).await.unwrap().is_some(), "{id} was acknowledged and is missing");
     }
 }
 
@@ -21,22 +21,22 @@ async fn assert_all_there(client: &RegistryClient, shows: &[ShowId]) {
 async fn stopping_and_restarting_the_leader_loses_nothing() {
     let mut group = Group::started(3, |_| {});
     let client = group.client();
-    let mut shows = create_shows(&client, 60).await;
-    let record = client.get_show(shows[0]).await.unwrap().unwrap();
+    let mut journals = create_journals(&client, 60).await;
+    let record = client.get_journal(journals[0]).await.unwrap().unwrap();
     assert_eq!(record.replicas, ["ap", "eu", "us"].map(region), "every region that has a voter");
-    assert_eq!(client.get_show(new_show("eu")).await.unwrap(), None);
+    assert_eq!(client.get_journal(new_journal("eu")).await.unwrap(), None);
 
     let lost = group.leader().await;
     group.voters[lost].stop().await;
     let started = Instant::now();
-    shows.extend(create_shows(&client, 60).await);
+    journals.extend(create_journals(&client, 60).await);
     println!("shows were created again {:?} after the leader's stop", started.elapsed());
     assert_ne!(group.leader().await, lost);
 
     group.voters[lost].start();
     group.status_when(lost, |s| s.shows == 120 && !s.leader.is_empty()).await;
     // Through the restarted voter only, which forwards the calls.
-    assert_all_there(&group.voters[lost].client(), &shows).await;
+    assert_all_there(&group.voters[lost].client(), &journals).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -45,21 +45,21 @@ async fn a_killed_voter_restarts_from_its_disk() {
     let client = group.client();
     let eu = region("eu");
     let first = client.open_session(&eu, "http://eu-0", "", vec![]).await.unwrap();
-    let mut shows = create_shows(&client, 30).await;
+    let mut journals = create_journals(&client, 30).await;
     for _ in 0..3 {
         let killed = group.leader().await;
         group.settled().await;
         group.voters[killed].kill();
-        shows.extend(create_shows(&client, 30).await);
+        journals.extend(create_journals(&client, 30).await);
         group.voters[killed].start();
-        group.status_when(killed, |s| s.shows == shows.len() as u64).await;
+        group.status_when(killed, |s| s.shows == journals.len() as u64).await;
     }
     group.settled().await;
     // All voters at once, so that only flushed data remains.
     group.voters.iter_mut().for_each(|v| v.kill());
     group.voters.iter_mut().for_each(|v| v.start());
     group.leader().await;
-    assert_all_there(&client, &shows).await;
+    assert_all_there(&client, &journals).await;
     let second = client.open_session(&eu, "http://eu-0", "", vec![]).await.unwrap();
     assert!(second > first, "session numbers only grow: {first}, {second}");
 }
@@ -73,10 +73,10 @@ async fn a_voter_that_lags_behind_the_log_gets_a_snapshot() {
     let client = group.client();
     let lagging = (group.leader().await + 1) % 3;
     group.voters[lagging].stop().await;
-    let mut shows = Vec::new();
+    let mut journals = Vec::new();
     for _ in 0..150 {
-        // One after the other, so that each show gets its own entry.
-        shows.extend(create_shows(&client, 1).await);
+        // One after the other, so that each journal gets its own entry.
+        journals.extend(create_journals(&client, 1).await);
     }
     group.voters[lagging].start();
     group.status_when(lagging, |s| s.shows == 150).await;
@@ -89,16 +89,16 @@ async fn a_voter_that_lags_behind_the_log_gets_a_snapshot() {
     group.voters.iter_mut().for_each(|v| v.start());
     group.leader().await;
     let client = group.client();
-    assert_all_there(&client, &shows).await;
-    shows.extend(create_shows(&client, 5).await);
-    assert_all_there(&group.voters[lagging].client(), &shows).await;
+    assert_all_there(&client, &journals).await;
+    journals.extend(create_journals(&client, 5).await);
+    assert_all_there(&group.voters[lagging].client(), &journals).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn without_a_quorum_calls_fail_and_readiness_reports_it() {
     let mut group = Group::started(3, |_| {});
     let client = group.client();
-    let shows = create_shows(&client, 5).await;
+    let journals = create_journals(&client, 5).await;
     let left = group.leader().await;
     until("readiness", async || group.voters[left].ops("/readyz").await.filter(|a| a.0 == 200)).await;
     for other in [(left + 1) % 3, (left + 2) % 3] {
@@ -106,9 +106,9 @@ async fn without_a_quorum_calls_fail_and_readiness_reports_it() {
     }
     let started = Instant::now();
     let alone = group.voters[left].client();
-    let id = new_show("eu");
-    assert!(matches!(alone.create_show(id, &region("eu")).await, Err(RegistryError::Unavailable(_))));
-    assert!(matches!(alone.get_show(shows[0]).await, Err(RegistryError::Unavailable(_))));
+    let id = new_journal("eu");
+    assert!(matches!(alone.create_journal(id, &region("eu")).await, Err(RegistryError::Unavailable(_))));
+    assert!(matches!(alone.get_journal(journals[0]).await, Err(RegistryError::Unavailable(_))));
     assert!(started.elapsed() < Duration::from_secs(20), "every call has a deadline");
     let status = group.status_when(left, |s| s.leader.is_empty()).await;
     assert_eq!(status.shows, 5);
@@ -118,9 +118,9 @@ async fn without_a_quorum_calls_fail_and_readiness_reports_it() {
 
     group.voters[(left + 1) % 3].start();
     group.leader().await;
-    let record = client.create_show(id, &region("eu")).await.unwrap();
+    let record = client.create_journal(id, &region("eu")).await.unwrap();
     assert_eq!(record.epoch, 1);
-    assert_all_there(&client, &shows).await;
+    assert_all_there(&client, &journals).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -130,7 +130,7 @@ async fn commands_that_arrive_together_share_log_entries() {
     let before = group.leader().await;
     let before = group.status_when(before, |_| true).await.last_log_index;
     let started = Instant::now();
-    create_shows(&client, 2000).await;
+    create_journals(&client, 2000).await;
     let took = started.elapsed();
     let leader = group.leader().await;
     let entries = group.status_when(leader, |s| s.shows == 2000).await.last_log_index - before;
@@ -142,12 +142,12 @@ async fn commands_that_arrive_together_share_log_entries() {
 async fn a_single_voter_is_a_group() {
     let mut group = Group::started(1, |_| {});
     let client = group.client();
-    let id = new_show("eu");
-    let record = client.create_show(id, &region("eu")).await.unwrap();
+    let id = new_journal("eu");
+    let record = client.create_journal(id, &region("eu")).await.unwrap();
     assert_eq!(record.replicas, [region("eu")]);
     group.voters[0].stop().await;
     group.voters[0].start();
-    assert_eq!(client.get_show(id).await.unwrap(), Some(record));
+    assert_eq!(client.get_journal(id).await.unwrap(), Some(record));
     let status = client.status().await.unwrap();
     assert_eq!((status.node.as_str(), status.leader.as_str(), status.shows), ("eu", "eu", 1));
 }
@@ -156,17 +156,17 @@ async fn a_single_voter_is_a_group() {
 async fn invalid_requests_are_refused_and_retries_are_harmless() {
     let group = Group::started(3, |_| {});
     let client = group.client();
-    let mars = client.create_show(new_show("mars"), &region("mars")).await;
+    let mars = client.create_journal(new_journal("mars"), &region("mars")).await;
     assert!(matches!(mars, Err(RegistryError::Refused(_))), "{mars:?}");
 
-    // A region without a voter can own shows once one of its processes has opened a session.
+    // A region without a voter can own journals once one of its processes has opened a session.
     client.open_session(&region("mars"), "http://mars-0", "", vec![]).await.unwrap();
-    let record = client.create_show(new_show("mars"), &region("mars")).await.unwrap();
+    let record = client.create_journal(new_journal("mars"), &region("mars")).await.unwrap();
     assert_eq!(record.replicas, ["ap", "eu", "mars", "us"].map(region));
 
     let mut raw = GrpcClient::connect(group.voters[0].url()).await.unwrap();
-    let bad_show = CreateShowRequest { show_id: "mov_1".into(), home: "eu".into(), replicas: vec![] };
-    assert_eq!(raw.create_show(bad_show).await.unwrap_err().code(), Code::InvalidArgument);
+    let bad_journal = CreateShowRequest { show_id: "mov_1".into(), home: "eu".into(), replicas: vec![] };
+    assert_eq!(raw.create_show(bad_journal).await.unwrap_err().code(), Code::InvalidArgument);
     let mut open = OpenSessionRequest {
         version: common::version::NEWEST,
         region: "eu".into(),

@@ -8,7 +8,7 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::mpsc;
 use tokio::time::{Instant, sleep_until};
 
-use crate::support::{Group, Voter, new_show, region, until};
+use crate::support::{Group, Voter, new_journal, region, until};
 
 /// Forwards connections to `target`. Everything arrives `delay` later, in both directions. Returns the URL.
 async fn slow_link(target: String, delay: Duration) -> String {
@@ -75,7 +75,7 @@ async fn a_group_with_a_slow_voter_keeps_its_leader_and_commits() {
     until("five commits under one leader", async || {
         let term = client.status().await.ok()?.term;
         for _ in 0..5 {
-            client.create_show(new_show("eu"), &region("eu")).await.ok()?;
+            client.create_journal(new_journal("eu"), &region("eu")).await.ok()?;
         }
         let now = client.status().await.ok()?;
         println!("leader {}, term {term}, then {}", now.leader, now.term);

@@ -1,5 +1,5 @@
 //! Real voters, and simulated regional processes that send heartbeats or stop sending them: regions go down
-//! in time and come up again; shows are moved, drained and returned home; and only the leader decides.
+//! in time and come up again; journals are moved, drained and returned home; and only the leader decides.
 
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -8,14 +8,14 @@ use std::time::{Duration, Instant};
 
 use common::proto::registry::ownership_client::OwnershipClient;
 use common::proto::registry::{MoveRequest, RegionRequest};
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use raft::client::{
     HeartbeatError, HeartbeatReport, RegionState, RegistryClient, RegistryError, RegistryView, StorePosition,
 };
 use tokio_util::sync::{CancellationToken, DropGuard};
 use tonic::Code;
 
-use crate::support::{Group, REGIONS, create_shows, new_show, region, until};
+use crate::support::{Group, REGIONS, create_journals, new_journal, region, until};
 
 const HEALTHY: HeartbeatReport = HeartbeatReport { healthy: true, caught_up: true };
 
@@ -117,21 +117,21 @@ impl Platform {
         until("a region's state", async || (self.state(name) == Some(state)).then_some(())).await;
     }
 
-    fn owned_by(&self, shows: &[ShowId], name: &str) -> usize {
-        let owner = |id: &ShowId| self.view.show(*id).map(|show| show.owner);
-        shows.iter().filter(|id| owner(id) == Some(region(name))).count()
+    fn owned_by(&self, journals: &[JournalId], name: &str) -> usize {
+        let owner = |id: &JournalId| self.view.journal(*id).map(|journal| journal.owner);
+        journals.iter().filter(|id| owner(id) == Some(region(name))).count()
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_lost_regions_shows_move_to_other_regions_and_back_home() {
+async fn a_lost_regions_journals_move_to_other_regions_and_back_home() {
     let mut platform = Platform::start().await;
-    let shows = create_shows(&platform.client, 90).await;
+    let journals = create_journals(&platform.client, 90).await;
     until("the view", async || (platform.view.len() == 90).then_some(())).await;
     let endpoints = platform.view.sessions();
     assert!(endpoints.iter().all(|session| session.grpc_url == "http://replication"));
-    let placed = shows.iter().copied().find(|id| id.is_home(&region("eu"))).unwrap();
-    platform.client.move_show(placed, &region("ap"), 1).await.unwrap();
+    let placed = journals.iter().copied().find(|id| id.is_home(&region("eu"))).unwrap();
+    platform.client.move_journal(placed, &region("ap"), 1).await.unwrap();
 
     let lost = Instant::now();
     drop(platform.processes.remove("us"));
@@ -139,15 +139,16 @@ async fn a_lost_regions_shows_move_to_other_regions_and_back_home() {
     let took = lost.elapsed();
     println!("the loss was decided after {took:?}");
     assert!(took > Duration::from_secs(1), "not before the timeout");
-    until("its shows in other regions", async || (platform.owned_by(&shows, "us") == 0).then_some(())).await;
+    until("its shows in other regions", async || (platform.owned_by(&journals, "us") == 0).then_some(()))
+        .await;
     until("its session's end", async || {
         let of_us = |session: &raft::client::SessionRecord| session.region == region("us");
         (!platform.view.sessions().iter().any(of_us)).then_some(())
     })
     .await;
     let epochs = |name: &str| {
-        let of_home = shows.iter().filter(|id| id.is_home(&region(name)) && **id != placed);
-        of_home.map(|id| platform.view.show(*id).unwrap().epoch).collect::<Vec<_>>()
+        let of_home = journals.iter().filter(|id| id.is_home(&region(name)) && **id != placed);
+        of_home.map(|id| platform.view.journal(*id).unwrap().epoch).collect::<Vec<_>>()
     };
     assert!(epochs("us").iter().all(|epoch| *epoch == 2) && epochs("eu").iter().all(|epoch| *epoch == 1));
 
@@ -158,16 +159,18 @@ async fn a_lost_regions_shows_move_to_other_regions_and_back_home() {
     assert_eq!(platform.state("us"), Some(RegionState::Down));
     back.set_beat(HEALTHY);
     platform.wait_for_state("us", RegionState::Up).await;
-    until("its shows in their home region", async || (platform.owned_by(&shows, "us") == 30).then_some(()))
-        .await;
-    assert_eq!(platform.view.show(placed).unwrap().owner, region("ap"), "an operator moved it there");
+    until("its shows in their home region", async || {
+        (platform.owned_by(&journals, "us") == 30).then_some(())
+    })
+    .await;
+    assert_eq!(platform.view.journal(placed).unwrap().owner, region("ap"), "an operator moved it there");
     platform.processes.insert("us", back);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_new_leader_restarts_the_timers_and_continues_the_supervision() {
     let mut platform = Platform::start().await;
-    let shows = create_shows(&platform.client, 30).await;
+    let journals = create_journals(&platform.client, 30).await;
     let sessions: Vec<u64> = platform.processes.values().map(Process::session).collect();
     for _ in 0..2 {
         let leader = platform.group.leader().await;
@@ -190,7 +193,8 @@ async fn a_new_leader_restarts_the_timers_and_continues_the_supervision() {
     platform.group.voters[leader].stop().await;
     platform.wait_for_state(name, RegionState::Down).await;
     println!("the loss of a region with the registry's leader was decided after {:?}", started.elapsed());
-    until("its shows in other regions", async || (platform.owned_by(&shows, name) == 0).then_some(())).await;
+    until("its shows in other regions", async || (platform.owned_by(&journals, name) == 0).then_some(()))
+        .await;
     let others = platform.view.regions().into_iter().filter(|r| r.name != region(name));
     assert!(others.into_iter().all(|r| r.state == RegionState::Up));
     platform.group.voters[leader].start();
@@ -244,43 +248,44 @@ async fn a_dead_processs_session_ends_within_two_seconds_if_others_are_running()
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_drained_region_loses_its_shows_and_refusals_carry_codes() {
+async fn a_drained_region_loses_its_journals_and_refusals_carry_codes() {
     let platform = Platform::start().await;
-    let shows = create_shows(&platform.client, 60).await;
+    let journals = create_journals(&platform.client, 60).await;
     let client = &platform.client;
     let [eu, us] = ["eu", "us"].map(region);
     assert_eq!(client.drain(&eu).await.unwrap().state, RegionState::Draining);
     assert_eq!(client.drain(&eu).await.unwrap().state, RegionState::Draining, "a repeat");
-    until("the region to own no shows", async || (platform.owned_by(&shows, "eu") == 0).then_some(())).await;
+    until("the region to own no shows", async || (platform.owned_by(&journals, "eu") == 0).then_some(()))
+        .await;
 
-    let show = shows.iter().copied().find(|id| id.is_home(&us)).unwrap();
-    let at = async |to: &RegionName, epoch| client.move_show(show, to, epoch).await;
+    let journal = journals.iter().copied().find(|id| id.is_home(&us)).unwrap();
+    let at = async |to: &RegionName, epoch| client.move_journal(journal, to, epoch).await;
     assert_eq!(code(at(&eu, 1).await), "region-not-up");
     assert_eq!(code(at(&region("mars"), 1).await), "not-a-replica");
     assert_eq!(code(at(&region("ap"), 9).await), "epoch-passed");
     assert_eq!(at(&region("ap"), 1).await.unwrap().epoch, 2);
     assert_eq!(at(&region("ap"), 1).await.unwrap().epoch, 2, "a repeat");
     assert_eq!(code(at(&us, 1).await), "epoch-passed", "of two moves with the same epoch one succeeds");
-    assert_eq!(code(client.move_show(new_show("eu"), &us, 1).await), "unknown-show");
-    let to_two = client.change_replicas(show, &[us.clone(), region("ap")], 2).await.unwrap();
+    assert_eq!(code(client.move_journal(new_journal("eu"), &us, 1).await), "unknown-show");
+    let to_two = client.change_replicas(journal, &[us.clone(), region("ap")], 2).await.unwrap();
     assert_eq!((to_two.epoch, to_two.prior.len()), (3, 3));
-    assert_eq!(code(client.change_replicas(show, &[region("ap")], 3).await), "change-under-way");
-    assert_eq!(code(client.settle_replicas(show, 2).await), "epoch-passed");
-    assert!(client.settle_replicas(show, 3).await.unwrap().prior.is_empty());
+    assert_eq!(code(client.change_replicas(journal, &[region("ap")], 3).await), "change-under-way");
+    assert_eq!(code(client.settle_replicas(journal, 2).await), "epoch-passed");
+    assert!(client.settle_replicas(journal, 3).await.unwrap().prior.is_empty());
     assert_eq!(code(client.drain(&us).await), "another-region-drains");
     assert_eq!(code(client.drain(&region("mars")).await), "unknown-region");
     for name in [&eu, &us] {
         assert_eq!(client.undrain(name).await.unwrap().state, RegionState::Up);
     }
     until("all shows in their home region", async || {
-        (platform.owned_by(&shows, "eu") == 20 && platform.owned_by(&shows, "us") >= 19).then_some(())
+        (platform.owned_by(&journals, "eu") == 20 && platform.owned_by(&journals, "us") >= 19).then_some(())
     })
     .await;
 
     // A voter that forwards a call returns the refusal's code too. A malformed request is not a refusal.
     let other = (platform.group.leader().await + 1) % 3;
     let mut raw = OwnershipClient::connect(platform.group.voters[other].url()).await.unwrap();
-    let request = MoveRequest { show_id: show.to_string(), to: "mars".into(), if_epoch: 3 };
+    let request = MoveRequest { show_id: journal.to_string(), to: "mars".into(), if_epoch: 3 };
     let status = raw.r#move(request).await.unwrap_err();
     assert_eq!(status.metadata().get("marquee-refusal").unwrap(), "not-a-replica");
     let bad = raw.drain(RegionRequest { region: "not a name".into() }).await.unwrap_err();
@@ -290,7 +295,7 @@ async fn a_drained_region_loses_its_shows_and_refusals_carry_codes() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_lost_store_ends_its_regions_sessions() {
     let platform = Platform::start().await;
-    let shows = create_shows(&platform.client, 3).await;
+    let journals = create_journals(&platform.client, 3).await;
     let client = &platform.client;
     let eu = region("eu");
     let session = platform.processes["eu"].session();
@@ -307,8 +312,8 @@ async fn a_lost_store_ends_its_regions_sessions() {
         "a second report has no effect"
     );
     until("another session", async || (platform.processes["eu"].session() > session).then_some(())).await;
-    for show in shows {
-        assert_eq!(client.get_show(show).await.unwrap().unwrap().epoch, 2);
+    for journal in journals {
+        assert_eq!(client.get_journal(journal).await.unwrap().unwrap().epoch, 2);
     }
     let current_session = platform.processes["eu"].session();
     let reply = client.send_heartbeat(current_session, &eu, HEALTHY, mark(10), within).await.unwrap();

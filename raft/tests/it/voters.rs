@@ -5,7 +5,7 @@ use std::time::Duration;
 use common::proto::registry::StatusReply;
 use raft::client::{RegionState, RegistryError};
 
-use crate::support::{self, Group, create_shows, region, until};
+use crate::support::{self, Group, create_journals, region, until};
 
 fn state_of(status: &StatusReply, voter: u64) -> &str {
     &status.members.iter().find(|member| member.voter == voter).unwrap().state
@@ -76,13 +76,13 @@ async fn a_voter_with_an_emptied_disk_does_not_make_the_registry_forget() {
     group.voters[behind].stop().await;
     let again = client.drain(&region("eu")).await.unwrap();
     assert_eq!((again.state, again.incarnation), (RegionState::Draining, drained.incarnation));
-    create_shows(&client, 5).await;
+    create_journals(&client, 5).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_new_disk_is_admitted_automatically_after_a_while() {
     let mut group = Group::started(3, |config| config.replace_disk_after_ms = 500);
-    let shows = create_shows(&group.client(), 30).await;
+    let journals = create_journals(&group.client(), 30).await;
     let lost = (group.leader().await + 1) % 3;
     group.voters[lost].stop().await;
     group.voters[lost].lose_disk();
@@ -90,7 +90,7 @@ async fn a_new_disk_is_admitted_automatically_after_a_while() {
     voter_has_state(&group, lost as u64 + 1, "voter").await;
     let client = group.voters[lost].client();
     until("its copy of the registry", async || {
-        client.status().await.ok().filter(|status| status.shows == shows.len() as u64)
+        client.status().await.ok().filter(|status| status.shows == journals.len() as u64)
     })
     .await;
 }
@@ -99,7 +99,7 @@ async fn a_new_disk_is_admitted_automatically_after_a_while() {
 async fn voters_leave_and_join_unless_the_registry_could_not_survive_a_loss() {
     let mut group = Group::started(3, |_| {});
     let client = group.client();
-    create_shows(&client, 5).await;
+    create_journals(&client, 5).await;
     let leader = group.leader().await;
     let (first, second) = ((leader + 1) % 3, (leader + 2) % 3);
     let id = |voter: usize| voter as u64 + 1;
@@ -129,18 +129,18 @@ async fn voters_leave_and_join_unless_the_registry_could_not_survive_a_loss() {
 #[tokio::test(flavor = "multi_thread")]
 async fn the_only_survivor_becomes_the_registry_and_others_join_it() {
     let mut group = Group::started(3, |_| {});
-    let shows = create_shows(&group.client(), 20).await;
+    let journals = create_journals(&group.client(), 20).await;
     let survivor = (group.leader().await + 1) % 3;
     group.settled().await;
     for voter in &mut group.voters {
         voter.stop().await;
     }
     let recovered = raft::recover_only_survivor(&group.voters[survivor].config).await.unwrap();
-    assert_eq!(recovered.shows, shows.len());
+    assert_eq!(recovered.journals, journals.len());
     group.voters[survivor].start();
     let client = group.client();
-    for id in &shows {
-        let record = client.get_show(*id).await.unwrap().unwrap();
+    for id in &journals {
+        let record = client.get_journal(*id).await.unwrap().unwrap();
         assert!(record.epoch > 1000, "{record:?}");
     }
 
@@ -159,5 +159,5 @@ async fn the_only_survivor_becomes_the_registry_and_others_join_it() {
     })
     .await;
     let home = region(support::REGIONS[survivor]);
-    client.create_show(support::new_show(home.as_str()), &home).await.unwrap();
+    client.create_journal(support::new_journal(home.as_str()), &home).await.unwrap();
 }

@@ -5,10 +5,10 @@ use std::time::Duration;
 use raft::client::RegistryView;
 use tokio_util::sync::CancellationToken;
 
-use crate::support::{self, Group, create_shows, new_show, region, until};
+use crate::support::{self, Group, create_journals, new_journal, region, until};
 
-async fn wait_for_shows(view: &RegistryView, shows: usize) {
-    until("the view's shows", async || (view.len() == shows).then_some(())).await;
+async fn wait_for_journals(view: &RegistryView, journals: usize) {
+    until("the view's shows", async || (view.len() == journals).then_some(())).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -18,23 +18,23 @@ async fn a_watcher_gets_the_snapshot_and_every_change_even_if_its_voter_stops() 
     let key = common::proto::registry::TicketKey { kid: "k1".into(), public_key: vec![7; 32].into() };
     let eu = region("eu");
     let first = client.open_session(&eu, "http://eu-0", "grpc", vec![key]).await.unwrap();
-    let before = create_shows(&client, 700).await;
+    let before = create_journals(&client, 700).await;
 
     let stop = CancellationToken::new();
     let view = client.watch(stop.clone());
     tokio::time::timeout(support::DEADLINE, view.synced()).await.unwrap();
-    wait_for_shows(&view, 700).await;
-    assert_eq!(view.show(before[0]), client.get_show(before[0]).await.unwrap());
+    wait_for_journals(&view, 700).await;
+    assert_eq!(view.journal(before[0]), client.get_journal(before[0]).await.unwrap());
     let regions = view.regions();
     assert_eq!((regions.len(), regions[0].ticket_keys[0].public_key), (1, [7; 32]));
     assert_eq!(view.sessions()[0].no, first);
 
     let mut changes = view.changes();
-    let after = create_shows(&client, 40).await;
-    wait_for_shows(&view, 740).await;
+    let after = create_journals(&client, 40).await;
+    wait_for_journals(&view, 740).await;
     assert!(changes.has_changed().unwrap());
     changes.mark_unchanged();
-    assert_eq!(view.show(after[0]).unwrap().id, after[0]);
+    assert_eq!(view.journal(after[0]).unwrap().id, after[0]);
     let second = client.open_session(&eu, "http://eu-0", "grpc", vec![]).await.unwrap();
     until("the newer session to be the only one", async || {
         let open: Vec<u64> = view.sessions().iter().map(|s| s.no).collect();
@@ -46,9 +46,9 @@ async fn a_watcher_gets_the_snapshot_and_every_change_even_if_its_voter_stops() 
     let mut expected = 740;
     for lost in 0..3 {
         group.voters[lost].stop().await;
-        create_shows(&client, 10).await;
+        create_journals(&client, 10).await;
         expected += 10;
-        wait_for_shows(&view, expected).await;
+        wait_for_journals(&view, expected).await;
         group.voters[lost].start();
         group.leader().await;
     }
@@ -56,17 +56,17 @@ async fn a_watcher_gets_the_snapshot_and_every_change_even_if_its_voter_stops() 
     assert!(view.is_synced());
 
     stop.cancel();
-    let id = new_show("eu");
+    let id = new_journal("eu");
     until("a stopped watch", async || view.age().filter(|age| *age > Duration::from_secs(3))).await;
-    client.create_show(id, &eu).await.unwrap();
-    assert_eq!(view.show(id), None);
+    client.create_journal(id, &eu).await.unwrap();
+    assert_eq!(view.journal(id), None);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_watcher_leaves_a_cut_off_voter_for_one_with_a_leader() {
     let mut group = Group::started(3, |_| {});
     let client = group.client();
-    create_shows(&client, 5).await;
+    create_journals(&client, 5).await;
     // A view follows the first voter first; that voter can now reach no other one.
     let mut alone = group.voters[0].config.clone();
     group.voters[0].stop().await;
@@ -85,8 +85,8 @@ async fn a_watcher_leaves_a_cut_off_voter_for_one_with_a_leader() {
         .unwrap()
         .watch(CancellationToken::new());
     tokio::time::timeout(support::DEADLINE, view.synced()).await.unwrap();
-    create_shows(&client, 5).await;
-    wait_for_shows(&view, 10).await;
+    create_journals(&client, 5).await;
+    wait_for_journals(&view, 10).await;
     cut_off.cancel();
     running.await.unwrap().unwrap();
 }
@@ -94,7 +94,7 @@ async fn a_watcher_leaves_a_cut_off_voter_for_one_with_a_leader() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_client_that_was_given_one_voter_survives_its_loss() {
     let mut group = Group::started(3, |_| {});
-    create_shows(&group.client(), 3).await;
+    create_journals(&group.client(), 3).await;
     let (process, command_line) = (group.voters[0].client(), group.voters[0].client());
     let stop = CancellationToken::new();
     let view = process.watch_from(Some(region("us")), stop.clone());
@@ -109,8 +109,8 @@ async fn a_client_that_was_given_one_voter_survives_its_loss() {
 
     group.voters[0].stop().await;
     group.leader().await;
-    create_shows(&process, 3).await;
-    create_shows(&command_line, 3).await;
-    wait_for_shows(&view, 9).await;
+    create_journals(&process, 3).await;
+    create_journals(&command_line, 3).await;
+    wait_for_journals(&view, 9).await;
     stop.cancel();
 }

@@ -1,4 +1,4 @@
-//! Ballots order the attempts to lead a show. Each process draws its own.
+//! Ballots order the attempts to lead a journal. Each process draws its own.
 
 use std::cmp::Ordering;
 
@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::Kind;
 use super::rules::{Rule, Rules};
 
-/// Identifies one attempt of one process to lead one show; ordered by epoch, then attempt, then session. Never reused.
+/// Identifies one attempt of one process to lead one journal; ordered by epoch, then attempt, then session. Never reused.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Ballot {
     pub epoch: u64,
@@ -16,7 +16,7 @@ pub struct Ballot {
 }
 
 impl Ballot {
-    /// The promise in the head of an archived show. No ballot is higher, so no process can lead the show or
+    /// The promise in the head of an archived journal. No ballot is higher, so no process can lead the journal or
     /// extend its journal here, however late a message arrives.
     pub const ARCHIVED: Self = Self { epoch: HIGHEST, session: HIGHEST, attempt: HIGHEST };
 }
@@ -55,7 +55,7 @@ impl<K: Kind> Ballots<K> {
         Self { session, attempt: 0, rules }
     }
 
-    /// The ballot for the next attempt to lead any show, at the show's present epoch.
+    /// The ballot for the next attempt to lead any journal, at the journal's present epoch.
     pub fn next(&mut self, epoch: u64) -> Ballot {
         if self.attempt == 0 || self.rules.holds(Rule::BallotOnce) {
             self.attempt += 1;

@@ -22,7 +22,7 @@ pub trait Kind: Copy + Debug + Ord + Hash {
     fn weight(payload: &Self::Payload) -> usize;
 }
 
-/// One entry of a show's journal. The protocol does not interpret its payload.
+/// One entry of a journal. The protocol does not interpret its payload.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Entry<K: Kind> {
     pub seq: u64,
@@ -73,7 +73,7 @@ impl<K: Kind> Entry<K> {
     }
 }
 
-/// The row that a store keeps for a show in addition to its entries.
+/// The row that a store keeps for a journal in addition to its entries.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Head<K: Kind> {
     /// The incarnation of the store in which this replica was last complete. It votes only in that incarnation (R5).

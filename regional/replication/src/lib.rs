@@ -1,4 +1,4 @@
-//! The replication protocol of one show as pure state machines: the rules of a replica ([`replica`]), an
+//! The replication protocol of one journal as pure state machines: the rules of a replica ([`replica`]), an
 //! attempt to lead ([`Leader`]), and the recovery of a store that lost its tail ([`Recovery`]).
 //! `docs/internals/protocol.md` is the specification; each check here cites the number (R1 to R12) or the name
 //! ([`Rule`]) of its rule.
@@ -7,7 +7,7 @@
 //! The caller, called the shell, passes in messages and times, and executes the returned effects in their
 //! order. It sends a reply only after the write that the reply depends on is durable.
 //!
-//! The shell also multiplexes many shows over one stream and one transaction.
+//! The shell also multiplexes many journals over one stream and one transaction.
 
 mod ballots;
 mod entry;

@@ -3,7 +3,7 @@
 use super::replica::{Held, Replica, Standing, Write};
 use super::{Append, Ballot, Entry, Head, Kind, Mark, Reply, Request, Restore};
 
-/// The head and the entries of one show in one store.
+/// The head and the entries of one journal in one store.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Store<K: Kind> {
     pub head: Head<K>,

@@ -1,4 +1,4 @@
-//! The messages that regions exchange about one show. A leader uses the same messages for its local store.
+//! The messages that regions exchange about one journal. A leader uses the same messages for its local store.
 //!
 //! Every request carries a ballot and every reply repeats it, so that the leader can match late replies to
 //! its attempt. A receiver must validate every message: see [`super::replica`].
@@ -77,9 +77,9 @@ pub enum Answer<K: Kind> {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Unable {
-    /// This region holds no replica of the show, or its registry state is older than the ballot.
+    /// This region holds no replica of the journal, or its registry state is older than the ballot.
     NotReplica,
-    /// The store lost its tail and has not yet recovered this show (R5).
+    /// The store lost its tail and has not yet recovered this journal (R5).
     Recovering,
     /// The message is inconsistent.
     Malformed,

@@ -1,7 +1,7 @@
-//! Recovers one show's replica in a store that lost its tail (R5). The store may have lost entries and
+//! Recovers one journal's replica in a store that lost its tail (R5). The store may have lost entries and
 //! promises, and a lost promise is as dangerous as a lost entry.
 //!
-//! The registry has recorded the store's new incarnation and raised the show's epoch to `epoch`. Until recovery is
+//! The registry has recorded the store's new incarnation and raised the journal's epoch to `epoch`. Until recovery is
 //! complete, the replica rejects every request. It requests the promise `(epoch, 0, 0)` from the other replicas, which
 //! fences every promise and entry that it may have lost. It takes the greatest log that a strict majority of them
 //! reports. One transaction then stores that log, the promise and the new incarnation.

@@ -7,7 +7,7 @@
 use super::rules::{Rule, Rules};
 use super::{Answer, Append, Ballot, Entry, Head, Kind, Mark, Reply, Request, Restore, Unable};
 
-/// The registry's record of this region and the show, as far as this region has received it.
+/// The registry's record of this region and the journal, as far as this region has received it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Standing {
     /// The epoch of the newest record received.
@@ -144,7 +144,7 @@ impl<K: Kind, H: Held<K>> Replica<'_, K, H> {
         self.answer(ballot, answer).reply
     }
 
-    /// A replica serves a show only if a registry record as new as the ballot lists it, and only while its
+    /// A replica serves a journal only if a registry record as new as the ballot lists it, and only while its
     /// store is complete (R5).
     fn unable(&self, ballot: Ballot) -> Option<Unable> {
         if self.standing.epoch < ballot.epoch || !self.standing.member {

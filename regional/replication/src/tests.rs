@@ -239,7 +239,7 @@ fn a_local_write_of_unknown_outcome_is_retried_and_counts_when_acknowledged() {
 }
 
 #[test]
-fn a_replica_set_change_needs_both_majorities_and_settles_once_the_show_is_led() {
+fn a_replica_set_change_needs_both_majorities_and_settles_once_the_journal_is_led() {
     let old: &[_] = &[(1, "led"), (1, "x")];
     let mut cluster = Cluster::new(&[('a', old), ('b', old), ('c', &[]), ('d', &[])]);
     cluster.cut = set("bc");

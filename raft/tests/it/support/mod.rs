@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use common::proto::registry::StatusReply;
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use raft::client::RegistryClient;
 use raft::{Config, Peer};
 use tempfile::TempDir;
@@ -22,8 +22,8 @@ pub fn region(name: &str) -> RegionName {
     name.parse().unwrap()
 }
 
-pub fn new_show(home: &str) -> ShowId {
-    ShowId::new(&region(home))
+pub fn new_journal(home: &str) -> JournalId {
+    JournalId::from(common::ShowId::new(&region(home)))
 }
 
 struct Running {
@@ -233,8 +233,8 @@ pub async fn until<T>(what: &str, poll: impl AsyncFn() -> Option<T>) -> T {
     }
 }
 
-/// Creates shows concurrently. Returns their ids once all are acknowledged.
-pub async fn create_shows(client: &RegistryClient, count: usize) -> Vec<ShowId> {
+/// Creates journals concurrently. Returns their ids once all are acknowledged.
+pub async fn create_journals(client: &RegistryClient, count: usize) -> Vec<JournalId> {
     let mut created = tokio::task::JoinSet::new();
     // A call's deadline includes its wait for all earlier ones, and a slow machine cannot finish thousands in that time.
     let turns = std::sync::Arc::new(tokio::sync::Semaphore::new(256));
@@ -242,8 +242,8 @@ pub async fn create_shows(client: &RegistryClient, count: usize) -> Vec<ShowId> 
         let (client, home, turns) = (client.clone(), REGIONS[i % REGIONS.len()], turns.clone());
         created.spawn(async move {
             let _turn = turns.acquire().await.unwrap();
-            let id = new_show(home);
-            let record = client.create_show(id, &region(home)).await.unwrap();
+            let id = new_journal(home);
+            let record = client.create_journal(id, &region(home)).await.unwrap();
             assert_eq!((record.owner.as_str(), record.epoch), (home, 1));
             id
         });

@@ -381,7 +381,7 @@ impl<K: Kind> Leading<K> {
         self.committed.max(self.inherited)
     }
 
-    /// The committed mark for a message to `region` that reaches up to `upto`. The only replica of a show commits an
+    /// The committed mark for a message to `region` that reaches up to `upto`. The only replica of a journal commits an
     /// entry by writing it, so the mark includes the message's own entries and no second message is needed.
     fn committed_with(&self, term: &Term<K>, region: &K::Region, upto: u64) -> u64 {
         let alone = term.replicas.len() == 1 && *region == term.own && term.replicas.contains(region);

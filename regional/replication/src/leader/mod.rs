@@ -1,4 +1,4 @@
-//! One attempt of one process to lead a show: it prepares, chooses a log, fetches the entries that the local store
+//! One attempt of one process to lead a journal: it prepares, chooses a log, fetches the entries that the local store
 //! lacks, begins with an entry of its own ballot, then extends the log and commits. The next attempt has a new ballot.
 //!
 //! Invariants: an entry commits only when a majority of the replicas holds it and it is of this ballot (Raft
@@ -17,7 +17,7 @@ use choosing::Choosing;
 pub(super) use choosing::{Fetched, Fetching, greatest};
 use leading::Leading;
 
-/// The ballot of an attempt, and the registry's record of the show at the ballot's epoch.
+/// The ballot of an attempt, and the registry's record of the journal at the ballot's epoch.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Term<K: Kind> {
     pub ballot: Ballot,
@@ -55,7 +55,7 @@ pub enum Effect<K: Kind> {
     Chosen { last: Mark<K> },
     /// All entries up to here are committed: apply, respond, publish. Never do so earlier (R1).
     Committed { upto: u64 },
-    /// Report to the registry, which accepts it only for the show's present epoch. Repeated until the
+    /// Report to the registry, which accepts it only for the journal's present epoch. Repeated until the
     /// registry has recorded it.
     Settled { epoch: u64 },
     /// The attempt is over. The outcome of entries in flight is unknown; they have not failed.
@@ -71,7 +71,7 @@ pub enum Why {
     OwnStore,
     /// The region that promised the chosen log no longer holds it.
     LogMoved,
-    /// The registry has another epoch for the show, or closed this process's session.
+    /// The registry has another epoch for the journal, or closed this process's session.
     Registry,
     /// A replica's committed entries contradict the chosen log. An operator must investigate.
     Contradiction,
@@ -251,7 +251,7 @@ impl<K: Kind> Leader<K> {
         all.iter().flat_map(|region| self.resend(region)).collect()
     }
 
-    /// Handles the registry's record of the show. A later epoch ends the attempt; the same epoch without a
+    /// Handles the registry's record of the journal. A later epoch ends the attempt; the same epoch without a
     /// `prior` means that the change of replicas is settled.
     pub fn registry_changed(&mut self, epoch: u64, has_prior: bool) -> Vec<Effect<K>> {
         if epoch > self.term.ballot.epoch {

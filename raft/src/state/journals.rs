@@ -1,15 +1,15 @@
-//! The table of shows, compact enough for a million of them in every process that watches the registry.
+//! The table of journals, compact enough for a million of them in every process that watches the registry.
 //!
-//! A row takes 32 bytes of memory: the show's UUID, its epoch, and indices into two small tables, of region
+//! A row takes 32 bytes of memory: the journal's UUID, its epoch, and indices into two small tables, of region
 //! names and of region sets. Rows are sorted by id, on every voter.
 
 use std::collections::BTreeMap;
 use std::ops::Bound;
 
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use uuid::Uuid;
 
-use super::record::ShowRecord;
+use super::record::JournalRecord;
 
 /// The indices, of one and two bytes, are exhausted.
 #[derive(Debug, thiserror::Error)]
@@ -19,18 +19,18 @@ pub struct TooManyRegions;
 /// The index of the empty set of regions, which needs no entry.
 pub(super) const NO_REGIONS: u16 = u16::MAX;
 
-/// The number of a region's shows.
+/// The number of a region's journals.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct ShowCounts {
+pub struct JournalCounts {
     pub owned: usize,
-    /// Shows with this home region that another region owns.
+    /// Journals with this home region that another region owns.
     pub elsewhere: usize,
 }
 
-/// The number of shows whose journals a region stores.
+/// The number of journals that a region stores.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ReplicaCounts {
-    /// Shows with the region in their replica set or their prior set.
+    /// Journals with the region in their replica set or their prior set.
     pub replicated: usize,
     /// Those of them that have no majority without the region.
     pub dependent: usize,
@@ -48,35 +48,36 @@ pub(super) struct Row {
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct ShowTable {
+pub struct JournalTable {
     pub(super) names: Vec<RegionName>,
     pub(super) sets: Vec<Vec<u8>>,
     pub(super) rows: BTreeMap<[u8; 16], Row>,
 }
 
-impl ShowTable {
-    pub fn get(&self, id: ShowId) -> Option<ShowRecord> {
+impl JournalTable {
+    pub fn get(&self, id: JournalId) -> Option<JournalRecord> {
         self.rows.get(id.0.as_bytes()).map(|row| self.record(id, *row))
     }
 
-    pub fn epoch(&self, id: ShowId) -> Option<u64> {
+    pub fn epoch(&self, id: JournalId) -> Option<u64> {
         self.rows.get(id.0.as_bytes()).map(|row| row.epoch)
     }
 
-    /// Inserts or replaces a show. Regions that are no longer replicas are recorded in `past`.
-    pub fn put(&mut self, show: &ShowRecord) -> Result<(), TooManyRegions> {
-        let past = self.rows.get(show.id.0.as_bytes()).map_or_else(Vec::new, |row| self.all_replicas(*row));
-        let is_past = |name: &RegionName| !show.replicas.contains(name) && !show.prior.contains(name);
+    /// Inserts or replaces a journal. Regions that are no longer replicas are recorded in `past`.
+    pub fn put(&mut self, journal: &JournalRecord) -> Result<(), TooManyRegions> {
+        let past =
+            self.rows.get(journal.id.0.as_bytes()).map_or_else(Vec::new, |row| self.all_replicas(*row));
+        let is_past = |name: &RegionName| !journal.replicas.contains(name) && !journal.prior.contains(name);
         let past: Vec<RegionName> = past.into_iter().filter(is_past).collect();
         let row = Row {
             past: self.set_index(&past)?,
-            epoch: show.epoch,
-            home: self.name_index(&show.home)?,
-            owner: self.name_index(&show.owner)?,
-            replicas: self.set_index(&show.replicas)?,
-            prior: self.set_index(&show.prior)?,
+            epoch: journal.epoch,
+            home: self.name_index(&journal.home)?,
+            owner: self.name_index(&journal.owner)?,
+            replicas: self.set_index(&journal.replicas)?,
+            prior: self.set_index(&journal.prior)?,
         };
-        self.rows.insert(*show.id.0.as_bytes(), row);
+        self.rows.insert(*journal.id.0.as_bytes(), row);
         Ok(())
     }
 
@@ -84,8 +85,8 @@ impl ShowTable {
         self.rows.values_mut().for_each(|row| row.epoch += by);
     }
 
-    /// The shows that `region` replicates or has ever replicated.
-    pub fn ever_replicated_by(&self, region: &RegionName) -> Vec<ShowId> {
+    /// The journals that `region` replicates or has ever replicated.
+    pub fn ever_replicated_by(&self, region: &RegionName) -> Vec<JournalId> {
         let Some(name) = self.names.iter().position(|name| name == region) else { return Vec::new() };
         let holds = |set: &Vec<u8>| set.iter().any(|held| usize::from(*held) == name);
         let sets: Vec<bool> = self.sets.iter().map(holds).collect();
@@ -93,13 +94,13 @@ impl ShowTable {
         self.select(|row| is_in(row.replicas) || is_in(row.prior) || is_in(row.past))
     }
 
-    pub fn owned_by(&self, region: &RegionName) -> Vec<ShowId> {
+    pub fn owned_by(&self, region: &RegionName) -> Vec<JournalId> {
         let Some(owner) = self.names.iter().position(|name| name == region) else { return Vec::new() };
         self.select(|row| usize::from(row.owner) == owner)
     }
 
-    pub fn counts(&self) -> BTreeMap<RegionName, ShowCounts> {
-        let mut counts = vec![ShowCounts::default(); self.names.len()];
+    pub fn counts(&self) -> BTreeMap<RegionName, JournalCounts> {
+        let mut counts = vec![JournalCounts::default(); self.names.len()];
         for row in self.rows.values() {
             counts[usize::from(row.owner)].owned += 1;
             counts[usize::from(row.home)].elsewhere += usize::from(row.home != row.owner);
@@ -123,9 +124,9 @@ impl ShowTable {
         counts
     }
 
-    fn select(&self, wanted: impl Fn(Row) -> bool) -> Vec<ShowId> {
+    fn select(&self, wanted: impl Fn(Row) -> bool) -> Vec<JournalId> {
         let rows = self.rows.iter().filter(|(_, row)| wanted(**row));
-        rows.map(|(id, _)| ShowId(Uuid::from_bytes(*id))).collect()
+        rows.map(|(id, _)| JournalId(Uuid::from_bytes(*id))).collect()
     }
 
     fn all_replicas(&self, row: Row) -> Vec<RegionName> {
@@ -136,21 +137,21 @@ impl ShowTable {
         all
     }
 
-    pub fn page_after(&self, after: Option<ShowId>, limit: usize) -> Vec<ShowRecord> {
+    pub fn page_after(&self, after: Option<JournalId>, limit: usize) -> Vec<JournalRecord> {
         let from = after.map_or(Bound::Unbounded, |id| Bound::Excluded(*id.0.as_bytes()));
         let page = self.rows.range((from, Bound::Unbounded)).take(limit);
-        page.map(|(id, row)| self.record(ShowId(Uuid::from_bytes(*id)), *row)).collect()
+        page.map(|(id, row)| self.record(JournalId(Uuid::from_bytes(*id)), *row)).collect()
     }
 
     /// See [`super::Registry::search`]. Creates no record for rows that do not match, since it may search a
     /// million.
     pub(super) fn search(
         &self,
-        after: Option<ShowId>,
+        after: Option<JournalId>,
         limit: usize,
         wanted: impl Fn(&RegionName, &RegionName) -> bool,
         rejoins: impl Fn(&RegionName) -> bool,
-    ) -> (Vec<ShowRecord>, Option<ShowId>) {
+    ) -> (Vec<JournalRecord>, Option<JournalId>) {
         let from = after.map_or(Bound::Unbounded, |id| Bound::Excluded(*id.0.as_bytes()));
         let count = self.names.len();
         let of_pair = |owner: &RegionName| self.names.iter().map(|home| wanted(owner, home)).collect();
@@ -161,7 +162,7 @@ impl ShowTable {
         let (mut found, mut searched, mut last) = (Vec::new(), 0, None);
         for (id, row) in self.rows.range((from, Bound::Unbounded)).take(limit) {
             searched += 1;
-            last = Some(ShowId(Uuid::from_bytes(*id)));
+            last = Some(JournalId(Uuid::from_bytes(*id)));
             let (owner, home) = (usize::from(row.owner), usize::from(row.home));
             let rejoins = rejoining_sets.get(usize::from(row.past)).copied().unwrap_or(false);
             if rejoins || owner < count && home < count && pairs[owner][home] {
@@ -173,10 +174,10 @@ impl ShowTable {
 
     pub(super) fn search_replicas(
         &self,
-        after: Option<ShowId>,
+        after: Option<JournalId>,
         limit: usize,
         wanted: impl Fn(&[RegionName]) -> bool,
-    ) -> Vec<ShowRecord> {
+    ) -> Vec<JournalRecord> {
         let sets: Vec<u16> =
             (0..NO_REGIONS).take(self.sets.len()).filter(|set| wanted(&self.set(*set))).collect();
         if sets.is_empty() {
@@ -185,10 +186,10 @@ impl ShowTable {
         let from = after.map_or(Bound::Unbounded, |id| Bound::Excluded(*id.0.as_bytes()));
         let rows = self.rows.range((from, Bound::Unbounded)).take(limit);
         let found = rows.filter(|(_, row)| row.prior == NO_REGIONS && sets.contains(&row.replicas));
-        found.map(|(id, row)| self.record(ShowId(Uuid::from_bytes(*id)), *row)).collect()
+        found.map(|(id, row)| self.record(JournalId(Uuid::from_bytes(*id)), *row)).collect()
     }
 
-    pub fn past(&self, id: ShowId) -> Vec<RegionName> {
+    pub fn past(&self, id: JournalId) -> Vec<RegionName> {
         self.rows.get(id.0.as_bytes()).map_or_else(Vec::new, |row| self.set(row.past))
     }
 
@@ -204,8 +205,8 @@ impl ShowTable {
         self.rows.is_empty()
     }
 
-    fn record(&self, id: ShowId, row: Row) -> ShowRecord {
-        ShowRecord {
+    fn record(&self, id: JournalId, row: Row) -> JournalRecord {
+        JournalRecord {
             id,
             home: self.name(row.home),
             owner: self.name(row.owner),
