@@ -1,31 +1,34 @@
-//! The projector's queue: for each show with new entries, the objects that these entries touched. The leaders of
-//! shows fill it when they commit, so that the projector need not read the journal again.
+//! The projector's queue: for each journal with new entries, the objects that these entries touched, and their messages.
+//! Leaders fill it when they commit, so that the projector need not read the journal again.
 //!
-//! Invariant: a show's pending changes and its committed state change together, under the state's lock. Code that
+//! Invariant: a journal's pending changes and its committed state change together, under the state's lock. Code that
 //! takes the pending changes while it reads the state gets exactly the changes that the state contains.
 
+use std::borrow::Borrow;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::{Duration, Instant};
 
-use common::{PaymentId, RefundId, ReservationId, ShowId, TicketId};
+use common::{JournalId, PaymentId, RefundId, ReservationId, TicketId};
 use domain::{CommandRecord, Event};
-use engine::journal::Decoded;
 use tokio::sync::{Notify, watch};
 
-/// If more objects than this are pending, the queue forgets which they are.
-const MOST_TOUCHED: usize = 20_000;
+use super::messages::Messages;
 
-/// Notifies the projector of shows with new entries.
-#[derive(Clone)]
+/// If more objects and messages than this are pending for a journal, the queue forgets them. A purchase has five.
+const MOST_PENDING: usize = 30_000;
+
+/// Notifies the projector of journals with new entries.
+#[derive(Clone, Default)]
 pub struct ProjectionQueue(Arc<Shared>);
 
+#[derive(Default)]
 struct Shared {
     sends_notices: bool,
-    queue: Mutex<HashMap<ShowId, Pending>>,
-    /// The shows of which the next pass replaces all rows.
-    rewrites: Mutex<HashSet<ShowId>>,
+    queue: Mutex<HashMap<JournalId, Pending>>,
+    /// The journals of which the next pass replaces all rows.
+    rewrites: Mutex<HashSet<JournalId>>,
     wake: Notify,
     /// Ends the pause between two passes, because a request is waiting.
     hurry: Notify,
@@ -47,30 +50,22 @@ struct Unwritten {
     stuck: Option<Instant>,
 }
 
-/// The pending changes of one show.
+/// The pending changes of one journal.
 pub(crate) struct Pending {
-    /// What the entries (after, upto] touched. `None` if that is unknown.
+    /// The latest consecutive entries that are known.
     pub span: Option<Span>,
     /// When the oldest pending change was queued.
     pub since: Instant,
 }
 
+/// What the entries (after, upto] changed.
 pub(crate) struct Span {
     pub after: u64,
     pub upto: u64,
     pub touched: Touched,
-    /// The entries' groups for audit lines, notices and published events.
-    pub audited: Vec<PositionedRecord>,
-}
-
-/// A command's group of events that may result in audit lines, notices or published events, with its position in the journal.
-#[derive(Clone, Debug)]
-pub struct PositionedRecord {
-    pub seq: u64,
-    pub index: usize,
-    pub group: CommandRecord,
-    /// False also while notices are switched off.
-    pub causes_notices: bool,
+    /// Each with the number of its entry.
+    pub messages: Vec<(u64, Messages)>,
+    message_count: usize,
 }
 
 /// The objects that some entries touched.
@@ -86,46 +81,32 @@ pub(crate) struct Touched {
     pub tickets: BTreeSet<TicketId>,
 }
 
-impl Default for ProjectionQueue {
-    fn default() -> Self {
-        Self::new(false)
-    }
-}
-
 impl ProjectionQueue {
     /// `sends_notices`: notices are sent to customers.
     pub fn new(sends_notices: bool) -> Self {
-        Self(Arc::new(Shared {
-            sends_notices,
-            queue: Mutex::default(),
-            rewrites: Mutex::default(),
-            wake: Notify::new(),
-            hurry: Notify::new(),
-            other_change: Notify::new(),
-            awaited: AtomicBool::new(false),
-            passes: watch::Sender::new((0, 0)),
-            unwritten: Mutex::default(),
-        }))
+        Self(Arc::new(Shared { sends_notices, ..Shared::default() }))
     }
 
     pub(crate) fn sends_notices(&self) -> bool {
         self.0.sends_notices
     }
 
-    /// Queues a show without knowing what changed in it.
-    pub fn add(&self, show: ShowId) {
-        self.put(show, Pending { span: None, since: Instant::now() });
+    /// Queues a journal without knowing what changed in it.
+    pub fn add(&self, journal: JournalId) {
+        self.put(journal, None);
     }
 
-    /// Queues entry `seq`, which has just been committed. Must be called under the lock of the show's committed
-    /// state.
-    pub(crate) fn committed(&self, show: ShowId, seq: u64, groups: &[Arc<CommandRecord>]) {
-        let groups = groups.iter().map(Arc::as_ref);
-        let mut touched = Touched::default();
-        groups.clone().for_each(|group| touched.add(group));
-        let audited = relevant_records(seq, groups, self.0.sends_notices).collect();
-        let span = Span { after: seq - 1, upto: seq, touched, audited };
-        self.put(show, Pending { span: Some(span), since: Instant::now() });
+    /// Queues entry `seq`, which has just been committed. Must be called under the lock of the committed state.
+    pub(crate) fn committed(
+        &self,
+        journal: JournalId,
+        seq: u64,
+        records: &[Arc<CommandRecord>],
+        messages: Messages,
+    ) {
+        let mut span = Span::empty(seq - 1);
+        span.add(records, messages);
+        self.put(journal, Some(span));
     }
 
     /// Waits until all earlier commits are projected, so that clients see their own changes in lists. Waits at most
@@ -143,10 +124,10 @@ impl ProjectionQueue {
         }
     }
 
-    /// Has the next pass replace all rows of these shows, and waits for its end. The pass may fail. It does not shorten the
+    /// Has the next pass replace all rows of these journals, and waits for its end. The pass may fail. It does not shorten the
     /// pause that gives sales their priority.
-    pub(crate) async fn rewrite(&self, shows: Vec<ShowId>) {
-        self.rewrites().extend(shows);
+    pub(crate) async fn rewrite(&self, journals: Vec<JournalId>) {
+        self.rewrites().extend(journals);
         let mut passes = self.0.passes.subscribe();
         let (started, _) = *passes.borrow();
         self.0.wake.notify_one();
@@ -155,11 +136,11 @@ impl ProjectionQueue {
         let _ = passes.wait_for(|(_, finished)| *finished > started).await;
     }
 
-    /// Queues and returns the shows that this pass must rewrite.
-    pub(crate) fn take_rewrites(&self) -> HashSet<ShowId> {
-        let shows = std::mem::take(&mut *self.rewrites());
-        shows.iter().for_each(|show| self.add(*show));
-        shows
+    /// Queues and returns the journals that this pass must rewrite.
+    pub(crate) fn take_rewrites(&self) -> HashSet<JournalId> {
+        let journals = std::mem::take(&mut *self.rewrites());
+        journals.iter().for_each(|journal| self.add(*journal));
+        journals
     }
 
     /// Whether changes are queued or being written.
@@ -184,46 +165,31 @@ impl ProjectionQueue {
     }
 
     /// Queues changes that were taken. Entries that were queued meanwhile are newer.
-    pub(crate) fn put_back(&self, show: ShowId, pending: Pending) {
+    pub(crate) fn put_back(&self, journal: JournalId, mut pending: Pending) {
         let mut queue = self.queue();
-        let newer = queue.remove(&show);
-        let mut pending = pending;
-        if let Some(newer) = newer {
-            pending.follow(newer);
-        }
-        queue.insert(show, pending);
+        pending.follow(queue.remove(&journal).and_then(|newer| newer.span));
+        queue.insert(journal, pending);
     }
 
-    fn put(&self, show: ShowId, newer: Pending) {
-        let is_sale = newer.span.as_ref().is_some_and(|span| !span.touched.facts);
-        match self.queue().entry(show) {
-            std::collections::hash_map::Entry::Occupied(mut there) => there.get_mut().follow(newer),
-            std::collections::hash_map::Entry::Vacant(place) => {
-                place.insert(newer);
-            }
-        }
+    fn put(&self, journal: JournalId, span: Option<Span>) {
+        let is_sale = span.as_ref().is_some_and(|span| !span.touched.facts);
+        let unknown = || Pending { span: None, since: Instant::now() };
+        self.queue().entry(journal).or_insert_with(unknown).follow(span);
         self.0.wake.notify_one();
         if !is_sale {
             self.0.other_change.notify_one();
         }
     }
 
-    pub(crate) fn shows(&self) -> Vec<ShowId> {
-        let mut shows: Vec<ShowId> = self.queue().keys().copied().collect();
+    pub(crate) fn journals(&self) -> Vec<JournalId> {
+        let mut journals: Vec<JournalId> = self.queue().keys().copied().collect();
         // All projectors use the same order, so that two of them in one region cannot deadlock.
-        shows.sort_unstable();
-        shows
+        journals.sort_unstable();
+        journals
     }
 
-    pub(crate) fn take(&self, show: ShowId) -> Option<Pending> {
-        self.queue().remove(&show)
-    }
-
-    /// Takes the pending changes of a show only if they lack some of the entries after `position`.
-    pub(crate) fn take_incomplete(&self, show: ShowId, position: u64) -> Option<Pending> {
-        let mut queue = self.queue();
-        let is_incomplete = queue.get(&show)?.span.as_ref().is_none_or(|span| span.after > position);
-        is_incomplete.then(|| queue.remove(&show))?
+    pub(crate) fn take(&self, journal: JournalId) -> Option<Pending> {
+        self.queue().remove(&journal)
     }
 
     pub(crate) async fn woken(&self) {
@@ -254,11 +220,11 @@ impl ProjectionQueue {
         self.0.passes.send_modify(|(started, finished)| *finished = *started);
     }
 
-    fn queue(&self) -> MutexGuard<'_, HashMap<ShowId, Pending>> {
+    fn queue(&self) -> MutexGuard<'_, HashMap<JournalId, Pending>> {
         self.0.queue.lock().expect("no code panics while holding it")
     }
 
-    fn rewrites(&self) -> MutexGuard<'_, HashSet<ShowId>> {
+    fn rewrites(&self) -> MutexGuard<'_, HashSet<JournalId>> {
         self.0.rewrites.lock().expect("no code panics while holding it")
     }
 
@@ -269,30 +235,40 @@ impl ProjectionQueue {
 
 impl Pending {
     /// Merges later changes into these.
-    fn follow(&mut self, newer: Self) {
-        self.span = match (self.span.take(), newer.span) {
+    fn follow(&mut self, newer: Option<Span>) {
+        let merged = match (self.span.take(), newer) {
             (Some(mut older), Some(newer)) if older.upto == newer.after => {
                 older.upto = newer.upto;
                 older.touched.extend(newer.touched);
-                older.audited.extend(newer.audited);
-                (older.touched.len() + older.audited.len() <= MOST_TOUCHED).then_some(older)
+                older.messages.extend(newer.messages);
+                older.message_count += newer.message_count;
+                Some(older)
             }
-            // There is a gap between the two, or one of them is unknown.
-            _ => None,
+            (older, newer) => newer.or(older),
         };
+        self.span = merged.filter(|span| span.touched.len() + span.message_count <= MOST_PENDING);
     }
 }
 
 impl Span {
     pub fn empty(after: u64) -> Self {
-        Self { after, upto: after, touched: Touched::default(), audited: Vec::new() }
+        Self { after, upto: after, touched: Touched::default(), messages: Vec::new(), message_count: 0 }
     }
 
-    /// Adds the next entry. `sends_notices`: notices are sent to customers.
-    pub fn add(&mut self, entry: &Decoded, sends_notices: bool) {
-        self.upto = entry.seq;
-        entry.groups.iter().for_each(|group| self.touched.add(group));
-        self.audited.extend(relevant_records(entry.seq, &entry.groups, sends_notices));
+    /// Adds the next entry.
+    pub fn add(&mut self, records: &[impl Borrow<CommandRecord>], mut messages: Messages) {
+        self.upto += 1;
+        // A notice is large, and most entries have only one.
+        messages.notices.shrink_to_fit();
+        records.iter().for_each(|record| self.touched.add(record.borrow()));
+        let count = messages.audit_lines.len() + messages.notices.len() + messages.events.len();
+        self.message_count += count;
+        self.messages.extend((count > 0).then_some((self.upto, messages)));
+    }
+
+    /// Whether it has all entries after `after`, and ends with `upto`.
+    pub fn covers(&self, after: u64, upto: u64) -> bool {
+        self.after <= after && self.upto == upto
     }
 }
 
@@ -315,9 +291,9 @@ impl Touched {
         self.reservations.values_mut().chain(self.payments.values_mut()).for_each(|is_new| *is_new = false);
     }
 
-    pub fn add(&mut self, group: &CommandRecord) {
-        self.waiting_list |= group.events.iter().any(|event| matches!(event, Event::Waiting(_)));
-        for facts in group.events.iter().map(Event::facts) {
+    fn add(&mut self, record: &CommandRecord) {
+        self.waiting_list |= record.events.iter().any(|event| matches!(event, Event::Waiting(_)));
+        for facts in record.events.iter().map(Event::facts) {
             self.facts |= facts.touches_show;
             if let Some(touch) = facts.reservation {
                 mark(&mut self.reservations, touch.id, touch.is_new);
@@ -331,57 +307,6 @@ impl Touched {
     }
 }
 
-/// Selects the groups of an entry that may result in audit lines, in events for other systems and, if `notices` is set, in
-/// notices to customers.
-pub fn relevant_records<'a>(
-    seq: u64,
-    groups: impl IntoIterator<Item = &'a CommandRecord>,
-    notices: bool,
-) -> impl Iterator<Item = PositionedRecord> {
-    let is_audited = |group: &CommandRecord| {
-        group.by.is_some() && group.events.iter().any(|event| event.facts().is_audited)
-    };
-    let causes_notices =
-        move |group: &CommandRecord| notices && group.events.iter().any(|event| event.facts().causes_notices);
-    let relevant = groups.into_iter().enumerate().filter(move |(_, group)| {
-        group.events.iter().any(is_published) || is_audited(group) || causes_notices(group)
-    });
-    relevant.map(move |(index, group)| PositionedRecord {
-        seq,
-        index,
-        group: group.clone(),
-        causes_notices: causes_notices(group),
-    })
-}
-
-/// Whether `events` may tell other systems of it.
-fn is_published(event: &Event) -> bool {
-    matches!(
-        event,
-        Event::KeptForCounter { .. }
-            | Event::Lapsed { .. }
-            | Event::TicketsImported { .. }
-            | Event::SeatsMoved { .. }
-            | Event::TicketsReissued { .. }
-            | Event::Reseated { .. }
-            | Event::ItemsCanceled { .. }
-            | Event::Canceled { .. }
-            | Event::PaymentCompleted { .. }
-            | Event::PartPaid { .. }
-            | Event::PaymentUnclaimed { .. }
-            | Event::PaymentFailed { .. }
-            | Event::PaymentDisputed { .. }
-            | Event::RefundStarted { .. }
-            | Event::MoneyReturned { .. }
-            | Event::RefundCompleted { .. }
-            | Event::RefundFailed { .. }
-            | Event::RefundedManually { .. }
-            | Event::CashOwed { .. }
-            | Event::HandoutReversed { .. }
-            | Event::CheckedIn { .. }
-    ) || event.facts().touches_show
-}
-
 /// Marks an object as touched. An object that was created stays new, whatever happens to it later.
 fn mark<K: Ord>(touched: &mut BTreeMap<K, bool>, id: K, began: bool) {
     *touched.entry(id).or_default() |= began;
@@ -391,15 +316,35 @@ fn mark<K: Ord>(touched: &mut BTreeMap<K, bool>, id: K, began: bool) {
 mod tests {
     use super::*;
 
+    fn new_id() -> JournalId {
+        common::ShowId::new(&"eu".parse().unwrap()).into()
+    }
+
+    #[test]
+    fn the_latest_consecutive_entries_are_kept_up_to_a_limit() {
+        let (queue, journal) = (ProjectionQueue::default(), new_id());
+        let commit = |seq, events| {
+            let messages = Messages { events: vec![Default::default(); events], ..Messages::default() };
+            queue.committed(journal, seq, &[], messages);
+            queue.add(journal);
+            queue.queue()[&journal].span.as_ref().map(|span| (span.after, span.upto))
+        };
+        assert_eq!(commit(1, 1), Some((0, 1)));
+        assert_eq!(commit(2, MOST_PENDING - 1), Some((0, 2)));
+        assert_eq!(commit(3, 1), None);
+        assert_eq!(commit(4, 1), Some((3, 4)));
+        assert_eq!(commit(6, 1), Some((5, 6)));
+    }
+
     #[tokio::test]
     async fn only_sales_wait_for_the_longer_pause() {
-        let (queue, show) = (ProjectionQueue::default(), ShowId::new(&"eu".parse().unwrap()));
+        let (queue, journal) = (ProjectionQueue::default(), new_id());
         let pause = || queue.pause(Duration::ZERO, Instant::now() + Duration::from_secs(3_600));
-        queue.committed(show, 1, &[]);
+        queue.committed(journal, 1, &[], Messages::default());
         assert!(tokio::time::timeout(Duration::from_millis(20), pause()).await.is_err());
         let ended = async {
             tokio::join!(pause(), queue.caught_up());
-            queue.add(show);
+            queue.add(journal);
             pause().await;
         };
         tokio::time::timeout(Duration::from_secs(60), ended).await.unwrap();
@@ -407,16 +352,16 @@ mod tests {
 
     #[test]
     fn the_lag_counts_from_a_commit_until_it_is_written() {
-        let (queue, show) = (ProjectionQueue::default(), ShowId::new(&"eu".parse().unwrap()));
+        let (queue, journal) = (ProjectionQueue::default(), new_id());
         let is_behind = || {
             std::thread::sleep(Duration::from_millis(1));
             queue.lag() > Duration::ZERO
         };
         assert!(!is_behind());
-        queue.add(show);
+        queue.add(journal);
         assert!(is_behind());
         queue.pass_started();
-        queue.take(show);
+        queue.take(journal);
         assert!(is_behind(), "it is being written");
         queue.pass_finished();
         assert!(!is_behind());

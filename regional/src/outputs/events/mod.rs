@@ -4,7 +4,7 @@
 //! Invariant: an event has the same id and data in every region and at any time, and contains no personal data.
 
 mod data;
-mod derive;
+mod format;
 mod outbox;
 mod sender;
 #[cfg(test)]
@@ -13,7 +13,7 @@ mod tests;
 use utoipa::OpenApi;
 use utoipa_axum::router::OpenApiRouter;
 
-pub use derive::events;
+pub use format::append;
 pub use outbox::put;
 
 use crate::runtime::app::App;

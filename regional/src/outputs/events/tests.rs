@@ -7,14 +7,17 @@ use common::outbox::Outbox;
 use common::proto::events::Event;
 use common::{CinemaId, CompanyId, EventId, PaymentId, UserId};
 use domain::testing::Stage;
-use domain::{ChangeShow, Command, CommandRecord, Method, NamedLines, NewRefund, Show};
+use domain::{
+    Aggregate, ChangeShow, CommandRecord, JournalState, Method, NamedLines, NewRefund, SalesCommand,
+    ShowCommand,
+};
 use jiff::SignedDuration;
 use serde_json::{Value, json};
 use tokio_util::sync::CancellationToken;
 
 use super::sender::Sender;
 use super::*;
-use crate::runtime::projection_queue::{PositionedRecord, relevant_records};
+use crate::outputs::projection::tests::messages::{messages_after, messages_of};
 use crate::testing::box_office::BoxOffice;
 use crate::testing::{FakeGlobal, TestRegion, wait_until};
 
@@ -22,40 +25,13 @@ fn data(event: &Event) -> Value {
     serde_json::from_str(&event.data).unwrap()
 }
 
-/// The events of a journal. Fails unless they are the same however many entries a pass has, and without the queue's filter.
+/// The events of a journal. Fails unless they are the same from whichever entry a pass starts.
 fn derived(journal: &[Vec<CommandRecord>]) -> Vec<Event> {
-    let entries: Vec<(u64, &Vec<CommandRecord>)> = (1..).zip(journal).collect();
-    let in_passes_of = |size: usize, is_filtered: bool| {
-        let (mut show, mut all) = (None, Vec::new());
-        for pass in entries.chunks(size) {
-            let mut records: Vec<PositionedRecord> = Vec::new();
-            for &(seq, groups) in pass {
-                show = Show::fold(show, seq, groups).unwrap();
-                if is_filtered {
-                    // Without an actor, no record is selected for the audit log.
-                    let anonymous: Vec<_> =
-                        groups.iter().map(|group| CommandRecord { by: None, ..group.clone() }).collect();
-                    records.extend(relevant_records(seq, &anonymous, false));
-                } else {
-                    let groups = groups.iter().cloned().enumerate();
-                    records.extend(groups.map(|(index, group)| PositionedRecord {
-                        seq,
-                        index,
-                        group,
-                        causes_notices: false,
-                    }));
-                }
-            }
-            if let Some(show) = &show {
-                all.extend(events(show, &Vec::from_iter(&records)));
-            }
-        }
-        all
-    };
-    let all = in_passes_of(1, false);
-    for size in 1..=journal.len() {
-        assert_eq!(in_passes_of(size, true), all, "passes of {size} entries");
+    let entries = messages_of(journal, false);
+    for skipped in 1..journal.len() {
+        assert_eq!(messages_after(journal, skipped, false), entries[skipped..], "after entry {skipped}");
     }
+    let all: Vec<Event> = entries.into_iter().flat_map(|entry| entry.events).collect();
     assert_eq!(all.iter().map(|event| event.id.to_vec()).collect::<BTreeSet<_>>().len(), all.len());
     assert!(all.iter().map(|event| data(event)["sequence"].as_u64().unwrap()).is_sorted_by(|a, b| a < b));
     all
@@ -73,7 +49,7 @@ fn story(stage: &Stage) -> Vec<String> {
 #[test]
 fn the_stored_samples_give_every_type_and_tell_how_each_order_stands() {
     let mut kinds = BTreeSet::new();
-    for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/show/src/tests")).unwrap() {
+    for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/domain/src/tests")).unwrap() {
         let path = file.unwrap().path();
         if path.extension().is_none_or(|extension| extension != "jsonl") {
             continue;
@@ -83,10 +59,11 @@ fn the_stored_samples_give_every_type_and_tell_how_each_order_stands() {
             text.lines().map(|line| domain::decode(1, line.as_bytes())).collect();
         // Some samples are no journal of one show.
         let Ok(journal) = journal else { continue };
-        let folded = (1..).zip(&journal).try_fold(None, |show, (seq, groups)| Show::fold(show, seq, groups));
-        let Ok(Some(show)) = folded else { continue };
+        let folded =
+            (1..).zip(&journal).try_fold(None, |state, (seq, groups)| JournalState::fold(state, seq, groups));
+        let Ok(Some(state)) = folded else { continue };
         let all = derived(&journal);
-        for order in show.reservations.values() {
+        for order in state.sales().into_iter().flat_map(|sales| sales.reservations.values()) {
             let id = json!(order.id);
             let count =
                 |kind: &str| all.iter().filter(|e| e.kind == kind && data(e)["reservation_id"] == id).count();
@@ -104,15 +81,16 @@ fn the_stored_samples_give_every_type_and_tell_how_each_order_stands() {
 fn a_purchase_is_two_events_which_later_changes_do_not_alter() {
     let mut stage = Stage::new();
     let (order, payment) = stage.buy(UserId::new(), &["A3", "A4"]);
-    let sequence = stage.show.seq * 1_000_000;
-    let total = stage.show.plan.money(stage.reservation(order).total_minor());
+    let sequence = stage.state.head.seq * 1_000_000;
+    let total = stage.state.plan.money(stage.reservation(order).total_minor());
     let tickets: Vec<_> =
-        stage.show.reservations.get(&order).unwrap().tickets().map(|ticket| ticket.id).collect();
+        stage.state.sales.reservations.get(&order).unwrap().tickets().map(|ticket| ticket.id).collect();
     stage.cancel(order, Some(&["A4"]), true).unwrap();
-    let starts_at = stage.show.starts_at + SignedDuration::from_hours(1);
-    stage.execute(Command::ChangeShow(ChangeShow { starts_at: Some(starts_at), ..ChangeShow::default() }));
-    stage.execute(Command::CancelShow { reason: "flood".into() });
-    stage.execute(Command::CancelRest { limit: 10, chance: 77 });
+    let starts_at = stage.state.starts_at + SignedDuration::from_hours(1);
+    stage
+        .execute(ShowCommand::ChangeShow(ChangeShow { starts_at: Some(starts_at), ..ChangeShow::default() }));
+    stage.execute(ShowCommand::CancelShow { reason: "flood".into() });
+    stage.execute(ShowCommand::CancelRest { limit: 10, chance: 77 });
     let expected = [
         "payment.succeeded",
         "order.confirmed",
@@ -124,7 +102,7 @@ fn a_purchase_is_two_events_which_later_changes_do_not_alter() {
         "refund.started",
     ];
     assert_eq!(story(&stage), expected);
-    let (all, show) = (derived(&stage.journal), order.show());
+    let (all, show) = (derived(&stage.journal), order.journal());
     let paid = json!({
         "show_id": show, "sequence": sequence, "payment_id": payment, "reservation_id": order, "method": "card",
         "amount": total,
@@ -139,14 +117,7 @@ fn a_purchase_is_two_events_which_later_changes_do_not_alter() {
 }
 
 fn append(stage: &mut Stage, event: domain::Event) {
-    stage.append(CommandRecord {
-        at: stage.now,
-        by: None,
-        key: None,
-        trace: None,
-        from: None,
-        events: vec![event],
-    });
+    stage.append(CommandRecord::new(stage.now, vec![event]));
 }
 
 #[test]
@@ -170,7 +141,7 @@ fn neither_goodwill_nor_a_repeated_refund_ends_an_order() {
     fn pay_back(stage: &mut Stage, payment: PaymentId, amount: Option<i64>) -> common::RefundId {
         stage.pass(1);
         let (id, reason, lines) = (stage.refund_id(), "noise".into(), NamedLines::default());
-        stage.execute(Command::Refund(NewRefund { id, payment, amount, reason, lines }));
+        stage.execute(SalesCommand::Refund(NewRefund { id, payment, amount, reason, lines }));
         id
     }
     let mut stage = Stage::new();
@@ -268,7 +239,7 @@ async fn a_rewrite_of_read_models_gives_no_events_and_their_loss_the_same_ones()
     office.sign_in("customer").buy(&["A1"]).await;
     wait_until("the events of the show and the sale", async || waiting().await.len() == 3).await;
     let first = waiting().await;
-    app.projection_queue.rewrite(vec![office.show]).await;
+    app.projection_queue.rewrite(vec![office.show.into()]).await;
     assert_eq!(waiting().await, first);
     stop.cancel();
     projector.await.unwrap();
@@ -276,7 +247,7 @@ async fn a_rewrite_of_read_models_gives_no_events_and_their_loss_the_same_ones()
     sql(app, "TRUNCATE projected, event_outbox").await;
     let stop = CancellationToken::new();
     let projector = office.region.project(&stop);
-    app.projection_queue.add(office.show);
+    app.projection_queue.add(office.show.into());
     wait_until("the same events", async || waiting().await == first).await;
     stop.cancel();
     projector.await.unwrap();

@@ -8,24 +8,20 @@
 //! stays encrypted until the notice is sent.
 
 mod enclosures;
-mod events;
+mod format;
 mod money;
 mod outbox;
 mod sender;
 #[cfg(test)]
 mod tests;
-mod then;
 
-use common::proto::notices::Details;
-use common::{ReservationId, UserId};
-use domain::Contact;
-use jiff::{SignedDuration, Timestamp};
-use uuid::Uuid;
+use jiff::SignedDuration;
 
 use crate::runtime::app::App;
 use crate::runtime::feature::Feature;
+use crate::runtime::messages::{Notice, Recipient};
 
-pub use events::notices;
+pub use format::notices;
 pub use outbox::put;
 use sender::run;
 
@@ -49,39 +45,3 @@ const SEATS_RELEASED: &str = "seats_released";
 /// The kinds that need platform version 3, like [`Notice::details`].
 const DETAILED_KINDS: [&str; 6] =
     [ORDER_CANCELED, ORDER_REFUNDED, REFUND_OWED, SEATS_KEPT, SEATS_OFFERED, SEATS_RELEASED];
-
-/// The recipient of a notice.
-#[derive(Clone, Debug, PartialEq)]
-pub enum Recipient {
-    Customer(UserId),
-    /// A person without an account, with the encrypted address.
-    Guest(Contact),
-}
-
-#[derive(Clone, Debug, PartialEq)]
-pub struct Notice {
-    pub id: Uuid,
-    pub at: Timestamp,
-    pub recipient: Recipient,
-    pub kind: &'static str,
-    pub reservation: ReservationId,
-    pub reference: String,
-    pub title: String,
-    /// In the cinema's time zone.
-    pub starts_at: String,
-    /// The start before the show was rescheduled, or that of the old show of an exchange, in the cinema's time zone.
-    pub was_starts_at: Option<String>,
-    pub cinema: String,
-    pub seats: Vec<String>,
-    /// The seats that were replaced in a move or an exchange.
-    pub was_seats: Vec<String>,
-    /// What was paid for the order, such as `12.50 EUR`.
-    pub total: String,
-    /// The account that placed the order, if it has no price. Anyone can place such an order for any address, so
-    /// `global` limits the mails.
-    pub free_order_by: Option<UserId>,
-    /// The `traceparent` that the journal stores with the event.
-    pub trace: Option<String>,
-    /// `enclosures` completes them when the notice is sent.
-    pub details: Details,
-}

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use common::ReservationId;
 use common::proto::notices::Refund;
-use common::{RefundId, ReservationId};
+use domain::effects::{Effect, Effects, PaymentEffect};
 use domain::exchange::Source;
-use domain::{CommandRecord, Event, Method, Show};
+use domain::{Cancellation, Fee, FeeBasis, Line, LineKind, Method, Receipt, Reservation, Sales, Show};
 
 pub(super) use crate::sales::tickets::content::amount as text;
 
@@ -59,17 +60,16 @@ impl Refunds {
     }
 
     /// The refunds that a record starts, by reservation.
-    pub fn started_by(show: &Show, group: &CommandRecord) -> BTreeMap<ReservationId, Self> {
-        let is_owed = |id: RefundId| {
-            group.events.iter().any(|e| matches!(e, Event::CashOwed { refund } if *refund == id))
-        };
+    pub fn started_by(effects: &Effects<'_>) -> BTreeMap<ReservationId, Self> {
         let mut all = BTreeMap::<ReservationId, Self>::new();
-        for refund in group.events.iter().filter_map(|event| show.refunds.get(&event.started_refund()?)) {
-            let payment = show.payment_of(&refund);
-            let refunds = all.entry(show.reservation_of(&payment).id).or_default();
+        for effect in effects.iter() {
+            let Effect::Payment(sales, payment, PaymentEffect::RefundStarted(refund)) = effect else {
+                continue;
+            };
+            let refunds = all.entry(sales.reservation_of(&payment).id).or_default();
             match payment.method {
-                Method::Exchange => refunds.add_sources(show.destinations(refund)),
-                Method::Cash | Method::Terminal if is_owed(refund.id) => {
+                Method::Exchange => refunds.add_sources(sales.destinations(refund)),
+                Method::Cash | Method::Terminal if refund.is_owed_cash() => {
                     refunds.add(Way::CashOwed, None, refund.cash())
                 }
                 method => refunds.add(Way::of(method, Way::Cash), None, refund.cash()),
@@ -105,4 +105,30 @@ impl Refunds {
 /// Empty unless the amount is positive.
 pub(super) fn text_if_any(show: &Show, amount: i64) -> String {
     if amount > 0 { text(show, amount) } else { String::new() }
+}
+
+/// What was paid, with the rounding of cash, and without refunds and cancellation fees. The price of a hold.
+pub(super) fn total(order: &Reservation, receipts: &[Receipt<'_>]) -> i64 {
+    let lines = receipts.iter().flat_map(|receipt| &receipt.breakdown.lines);
+    let paid = lines.filter(|line| line.kind != LineKind::CancellationFee).map(|line| line.gross);
+    if receipts.is_empty() { order.total_minor() } else { paid.sum() }
+}
+
+/// The fees that the order's last cancellation does not refund.
+pub(super) fn kept_fees(sales: &Sales, order: &Reservation, cancellation: &Cancellation) -> i64 {
+    let Some(terms) = order.terms().filter(|_| cancellation.keeps_fees) else { return 0 };
+    let has_fees = |line: &Line| line.amount > 0;
+    let canceled = order.given_up.iter().rev().take(cancellation.seats.len());
+    let tickets: i64 = canceled.map(|line| i64::from(has_fees(line))).sum();
+    let kept = |fee: &Fee| {
+        let count = match fee.per {
+            FeeBasis::Ticket => tickets,
+            FeeBasis::Order => (tickets > 0 && !order.seats.iter().any(has_fees)).into(),
+        };
+        // All kept units of a fee are one line.
+        let mut lines = sales.lines_of(order).into_iter().filter(|line| line.kind == LineKind::Fee);
+        let line = lines.find(|line| line.code == fee.code && line.seat.is_none());
+        line.map_or(0, |line| line.left * count / line.quantity.max(1))
+    };
+    terms.fees.iter().filter(|fee| !fee.refundable).map(kept).sum()
 }

@@ -1,5 +1,7 @@
 //! The outbox for notices in the region's Postgres.
 
+use std::borrow::Borrow;
+
 use deadpool_postgres::GenericClient;
 use jiff::Timestamp;
 use prost::Message;
@@ -25,10 +27,16 @@ SELECT id, at, customer, contact, kind, reservation, reference, title, starts_at
 
 /// Writes the notices that are not too old, in the caller's transaction. Events from before [`begin_details`] cause only
 /// what the previous release sent.
-pub async fn put(client: &impl GenericClient, notices: &[Notice]) -> Result<(), tokio_postgres::Error> {
+pub async fn put(
+    client: &impl GenericClient,
+    notices: &[impl Borrow<Notice>],
+) -> Result<(), tokio_postgres::Error> {
     let now = common::clock::now();
-    let recent: Vec<&Notice> =
-        notices.iter().filter(|notice| now.duration_since(notice.at) < MAX_AGE).collect();
+    let recent: Vec<&Notice> = notices
+        .iter()
+        .map(Borrow::borrow)
+        .filter(|notice: &&Notice| now.duration_since(notice.at) < MAX_AGE)
+        .collect();
     if recent.is_empty() {
         return Ok(());
     }

@@ -4,13 +4,14 @@ mod changes;
 
 use common::UserId;
 use domain::testing::{Stage, Wanted};
-use domain::{Cancel, ChangeShow, Command, CommandRequest, Contact, CorrectableFacts, Method, MoveSeats};
+use domain::{Cancel, ChangeShow, CommandRequest, Contact, CorrectableFacts, Method, MoveSeats, ShowCommand};
 use engine::testing::database;
 use serde_json::{Value, json};
 use tokio_util::sync::CancellationToken;
+use uuid::Uuid;
 
 use super::*;
-use crate::runtime::projection_queue::relevant_records;
+use crate::outputs::projection::tests::messages::messages_after;
 use crate::testing::{FakeGlobal, TestRegion, wait_until};
 
 fn derive_notices(stage: &Stage, notices_wanted: bool) -> Vec<Notice> {
@@ -18,10 +19,7 @@ fn derive_notices(stage: &Stage, notices_wanted: bool) -> Vec<Notice> {
 }
 
 fn notices_after(stage: &Stage, read: usize, notices_wanted: bool) -> Vec<Notice> {
-    let entries = (1..).zip(&stage.journal).skip(read);
-    let records: Vec<_> =
-        entries.flat_map(|(seq, groups)| relevant_records(seq, groups, notices_wanted)).collect();
-    notices(&stage.show, &records.iter().collect::<Vec<_>>())
+    messages_after(&stage.journal, read, notices_wanted).into_iter().flat_map(|entry| entry.notices).collect()
 }
 
 /// The kind, recipient and seats of each notice.
@@ -36,9 +34,9 @@ fn a_customer_gets_notices_of_the_payment_and_of_the_shows_cancellation() {
     let (first, _) = stage.buy(ann, &["A3", "A4"]);
     // Canceled by the customer, before the show was canceled.
     let (second, _) = stage.buy(bob, &["B1"]);
-    let refund = common::RefundId::new(second.show(), stage.now, 1);
-    let command = Command::Cancel(Cancel { reservation: second, seats: None, by_staff: false, refund });
-    stage.submit(CommandRequest { command, by: Some(bob), key: None, trace: None, from: None });
+    let refund = common::RefundId::new(second.journal(), stage.now, 1);
+    let command = ShowCommand::Cancel(Cancel { reservation: second, seats: None, by_staff: false, refund });
+    stage.submit(CommandRequest { by: Some(bob), ..CommandRequest::new(command.into()) });
     assert!(stage.reservation(second).seats.is_empty());
     // Reservations that were never paid, one of them without an account.
     stage.reserve(eve, &["B2"]).unwrap();
@@ -46,8 +44,8 @@ fn a_customer_gets_notices_of_the_payment_and_of_the_shows_cancellation() {
         .reserve_with(Wanted { contact: Some(Contact::counted("x@example.org")), ..Wanted::seats(&["B3"]) })
         .unwrap();
     let reference = stage.reservation(first).reference.to_string();
-    stage.execute(Command::CancelShow { reason: "flood".into() });
-    stage.execute(Command::CancelRest { limit: 10, chance: 77 });
+    stage.execute(ShowCommand::CancelShow { reason: "flood".into() });
+    stage.execute(ShowCommand::CancelRest { limit: 10, chance: 77 });
     let notices = derive_notices(&stage, true);
     let expected = [
         ("order_confirmed", Recipient::Customer(ann), json!(["A3", "A4"])),
@@ -80,10 +78,11 @@ fn rescheduling_creates_one_notice_for_each_paid_reservation() {
     stage.reserve(eve, &["B3"]).unwrap();
     // After a partial cancellation the notice names the remaining seats.
     stage.cancel(first, Some(&["A4"]), true).unwrap();
-    let was = stage.show.starts_at;
+    let was = stage.state.starts_at;
     let at = was + SignedDuration::from_hours(1);
-    let reschedule =
-        |starts_at| Command::ChangeShow(ChangeShow { starts_at: Some(starts_at), ..ChangeShow::default() });
+    let reschedule = |starts_at| {
+        ShowCommand::ChangeShow(ChangeShow { starts_at: Some(starts_at), ..ChangeShow::default() })
+    };
     stage.execute(reschedule(at));
     stage.now += SignedDuration::from_secs(1);
     stage.buy(late, &["B4"]);
@@ -120,14 +119,14 @@ fn ticket_holders_get_a_notice_if_another_time_zone_changes_the_local_time() {
     let mut stage = Stage::new();
     let (paid, _) = stage.buy(ann, &["A3"]);
     stage.reserve(eve, &["B3"]).unwrap();
-    let mut correct = |facts: CorrectableFacts| stage.execute(Command::CorrectFacts(facts));
+    let mut correct = |facts: CorrectableFacts| stage.execute(ShowCommand::CorrectFacts(facts));
     let zone = |name: &str| CorrectableFacts { time_zone: Some(name.into()), ..CorrectableFacts::default() };
     correct(CorrectableFacts { title: Some("Oz".into()), ..CorrectableFacts::default() });
     // The clocks of both cities show the same time.
     correct(zone("Europe/Paris"));
     correct(zone("Europe/London"));
-    stage.execute(Command::ChangeShow(ChangeShow {
-        starts_at: Some(stage.show.starts_at + SignedDuration::from_hours(1)),
+    stage.execute(ShowCommand::ChangeShow(ChangeShow {
+        starts_at: Some(stage.state.starts_at + SignedDuration::from_hours(1)),
         ..ChangeShow::default()
     }));
     let all = derive_notices(&stage, true);
@@ -139,7 +138,8 @@ fn ticket_holders_get_a_notice_if_another_time_zone_changes_the_local_time() {
         ["2027-03-02T13:00:00+01:00", "2027-03-02T12:00:00+00:00", "2027-03-02T13:00:00+00:00"];
     let kind = "show_rescheduled";
     assert_eq!(times, [(kind, paid, berlin, london), (kind, paid, london, later)]);
-    assert!(all.iter().all(|notice| notice.title == "Oz" && notice.recipient == Recipient::Customer(ann)));
+    assert_eq!(Vec::from_iter(all.iter().map(|notice| &notice.title)), ["The Wizard of Oz", "Oz", "Oz"]);
+    assert!(all.iter().all(|notice| notice.recipient == Recipient::Customer(ann)));
 }
 
 #[test]
@@ -150,7 +150,7 @@ fn corrections_of_a_paid_order_create_notices_for_its_customer() {
     stage.start_payment(reservation, Method::Cash).unwrap();
     let moves = vec![("B4".into(), "A4".into())];
     let reason = "broken".into();
-    stage.execute(Command::MoveSeats(MoveSeats {
+    stage.execute(ShowCommand::MoveSeats(MoveSeats {
         reservation,
         moves,
         reason,
@@ -159,7 +159,7 @@ fn corrections_of_a_paid_order_create_notices_for_its_customer() {
         chance: 9,
     }));
     let new = Contact::new([8; 6], b"new");
-    stage.execute(Command::RequestConfirmation { reservation, contact: Some(new.clone()) });
+    stage.execute(ShowCommand::RequestConfirmation { reservation, contact: Some(new.clone()) });
     let all = derive_notices(&stage, true);
     let [_, moved, confirmed] = &all[..] else { panic!("{all:?}") };
     assert_eq!(
@@ -175,14 +175,14 @@ fn a_move_to_another_hall_and_time_is_one_notice_for_each_buyer() {
     let mut stage = Stage::new();
     stage.buy(UserId::new(), &["B3", "B4"]);
     stage.reserve(UserId::new(), &["A3"]).unwrap();
-    let hall = domain::ShowHall { name: "Loft".into(), free_seating: true, ..stage.show.plan.hall() };
+    let hall = domain::ShowHall { name: "Loft".into(), free_seating: true, ..stage.state.plan.hall() };
     let also = domain::ChangeShow {
         starts_at: Some(stage.now + jiff::SignedDuration::from_hours(30)),
         ..Default::default()
     };
     let rows = domain::anonymous_rows(&domain::testing::facts().rows);
     let change = domain::ChangeHall { hall, rows, cancel: Vec::new(), also, chance: 9 };
-    stage.execute(Command::ChangeHall(Box::new(change)));
+    stage.execute(ShowCommand::ChangeHall(Box::new(change)));
     let all = derive_notices(&stage, true);
     let [confirmed, moved] = &all[..] else { panic!("{all:?}") };
     assert_eq!(confirmed.seats, ["B3", "B4"]);
@@ -194,20 +194,20 @@ fn a_move_to_another_hall_and_time_is_one_notice_for_each_buyer() {
 fn whoever_will_pay_at_the_counter_learns_of_the_deadline_of_changes_and_of_the_end() {
     let mut stage = Stage::new();
     let reservation = stage.reserve(UserId::new(), &["A3"]).unwrap();
-    stage.execute(Command::KeepForCounter { reservation, by_staff: true, is_only_way: false });
-    let hall = domain::ShowHall { id: domain::testing::facts().hall, ..stage.show.plan.hall() };
+    stage.execute(ShowCommand::KeepForCounter { reservation, by_staff: true, is_only_way: false });
+    let hall = domain::ShowHall { id: domain::testing::facts().hall, ..stage.state.plan.hall() };
     let starts_at = Some(stage.now + jiff::SignedDuration::from_hours(5));
     let (rows, also) = (domain::testing::facts().rows, ChangeShow { starts_at, ..ChangeShow::default() });
-    stage.execute(Command::ChangeHall(Box::new(domain::ChangeHall {
+    stage.execute(ShowCommand::ChangeHall(Box::new(domain::ChangeHall {
         hall,
         rows,
         cancel: Vec::new(),
         also,
         chance: 9,
     })));
-    stage.execute(Command::Delay { minutes: 10 });
-    stage.execute(Command::CancelShow { reason: "flood".into() });
-    stage.execute(Command::CancelRest { limit: 10, chance: 77 });
+    stage.execute(ShowCommand::Delay { minutes: 10 });
+    stage.execute(ShowCommand::CancelShow { reason: "flood".into() });
+    stage.execute(ShowCommand::CancelRest { limit: 10, chance: 77 });
     let gist = |n: &Notice| format!("{} {} {}", n.kind, n.seats.join(" "), n.details.pay_by_local);
     assert_eq!(
         derive_notices(&stage, true).iter().map(gist).collect::<Vec<_>>(),
@@ -226,12 +226,12 @@ fn an_offer_of_the_waiting_list_is_told_with_its_deadline_its_changes_and_its_en
     let held = stage.reserve(UserId::new(), &["A3", "A4", "B1", "B2", "B3", "B4"]).unwrap();
     let (customer, wish) = (UserId::new(), Wish { seats: 2, wheelchair: false });
     let application = Application { customer, wish, origin: None, reference: "W".into(), chance: 1 };
-    stage.execute(Command::Waiting(WaitingCommand::Join(application)));
+    stage.execute(ShowCommand::Waiting(WaitingCommand::Join(application)));
     stage.cancel(held, None, false).unwrap();
     let starts_at = Some(stage.now + jiff::SignedDuration::from_hours(4));
-    stage.execute(Command::ChangeShow(ChangeShow { starts_at, ..ChangeShow::default() }));
-    stage.execute(Command::CancelShow { reason: "flood".into() });
-    stage.execute(Command::CancelRest { limit: 10, chance: 77 });
+    stage.execute(ShowCommand::ChangeShow(ChangeShow { starts_at, ..ChangeShow::default() }));
+    stage.execute(ShowCommand::CancelShow { reason: "flood".into() });
+    stage.execute(ShowCommand::CancelRest { limit: 10, chance: 77 });
     let gist = |n: &Notice| format!("{} {} {}", n.kind, n.seats.join(" "), n.details.pay_by_local);
     assert_eq!(
         derive_notices(&stage, true).iter().map(gist).collect::<Vec<_>>(),

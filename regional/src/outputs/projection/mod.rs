@@ -10,37 +10,38 @@
 //! Invariant: a read model is the fold of the committed journal up to `projected.seq`. The tables can be emptied and
 //! are then rebuilt. `rebuild` finds the rows of earlier releases, and has them replaced here.
 
+mod listener;
 mod movements;
 mod rows;
 mod table;
 #[cfg(test)]
-mod tests;
-mod waiting;
+pub(crate) mod tests;
 mod write;
 
 use std::collections::{HashMap, HashSet};
-use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use common::ShowId;
+use common::{JournalId, JournalKind};
 use deadpool_postgres::{Object, Pool};
-use domain::{CommandRecord, Show};
-use engine::journal::Journal;
-use engine::leaders::{Projection, ShowHandle, ShowLeaders};
+use domain::{Aggregate, JournalState, effects};
+use engine::journal::JournalStore;
+use engine::leaders::Leaders;
 use futures::TryStreamExt;
-use jiff::Timestamp;
 use prometheus::IntGauge;
 use replication::Ballot;
 use tokio_util::sync::CancellationToken;
 
-use self::rows::Rows;
+pub use self::listener::ReadModels;
+use self::listener::format_into;
+use self::rows::Update;
 use crate::runtime::app::App;
 use crate::runtime::feature::Feature;
+use crate::runtime::messages::Messages;
 use crate::runtime::projection_queue::{Pending, ProjectionQueue, Span};
 
 pub const FEATURE: Feature = Feature { tasks, ..Feature::NONE };
 
-/// How often the projector searches for shows whose commits it was not notified of.
+/// How often the projector searches for journals whose commits it was not notified of.
 const SWEEP: Duration = Duration::from_secs(5);
 
 /// The pause after a pass is this many times the pass's duration, but at most `LONGEST_PAUSE`.
@@ -50,65 +51,33 @@ const LONGEST_PAUSE: Duration = Duration::from_millis(400);
 /// The least time between the starts of two passes, if only sales wait.
 const SALES_PERIOD: Duration = Duration::from_millis(250);
 
-/// How long a show is left behind because its cached state is ahead of the committed mark. Less than the lag that raises
-/// an alert.
-const LONGEST_WAIT_FOR_MARK: Duration = Duration::from_secs(20);
-
-/// The maximum number of rows in one transaction, and of shows that one sweep returns.
+/// The maximum number of rows in one transaction, and of journals that one sweep returns.
 const MOST_ROWS: usize = 20_000;
 const MOST_SWEPT: i64 = 10_000;
 
 pub struct Projector {
     pub pool: Pool,
-    pub journal: Journal,
-    pub leaders: ShowLeaders,
+    pub store: JournalStore,
+    pub leaders: Leaders,
     pub queue: ProjectionQueue,
-    pub shows_behind: IntGauge,
-}
-
-/// The engine's interface to the read models.
-pub struct ReadModels {
-    pub pool: Pool,
-    pub queue: ProjectionQueue,
-}
-
-#[tonic::async_trait]
-impl Projection for ReadModels {
-    fn committed(&self, show: ShowId, seq: u64, groups: &[Arc<CommandRecord>]) {
-        self.queue.committed(show, seq, groups);
-    }
-
-    async fn starts(&self, shows: &[ShowId]) -> anyhow::Result<HashMap<ShowId, Timestamp>> {
-        let ids: Vec<uuid::Uuid> = shows.iter().map(|show| show.0).collect();
-        let select = "SELECT id, starts_at FROM shows WHERE id = ANY ($1)";
-        let client = self.pool.get().await?;
-        let rows = client.query(&client.prepare_cached(select).await?, &[&ids]).await?;
-        Ok(rows.iter().map(|row| (ShowId(row.get("id")), row.get("starts_at"))).collect())
-    }
+    pub journals_behind: IntGauge,
 }
 
 /// The projector's state between passes.
 #[derive(Default)]
 struct Memory {
-    /// The projected positions of shows that this process leads.
-    positions: HashMap<ShowId, u64>,
-    /// The shows that the last sweep found behind: their positions then, and when a sweep first found them there.
-    behind: HashMap<ShowId, (u64, Instant)>,
-    /// Shows whose position in the table differed from the remembered one.
-    moved: Vec<ShowId>,
-    /// Shows of which this pass replaces all rows, even if they have no new entries.
-    rewrites: HashSet<ShowId>,
+    /// The projected positions of journals that this process leads.
+    positions: HashMap<JournalId, u64>,
+    /// The journals that the last sweep found behind: their positions then, and when a sweep first found them there.
+    behind: HashMap<JournalId, (u64, Instant)>,
+    /// Journals whose position in the table differed from the remembered one.
+    moved: Vec<JournalId>,
+    /// Journals of which this pass replaces all rows, even if they have no new entries.
+    rewrites: HashSet<JournalId>,
 }
 
-/// A show's state, the ballot of its last entry, and the entries after the projected position.
-type Folded = (Show, Ballot, Span);
-
-/// The content of one transaction.
-#[derive(Default)]
-struct Chunk {
-    rows: Rows,
-    taken: Vec<(ShowId, Pending)>,
-}
+/// A state, and the ballot of its last entry.
+type Known = (Ballot, JournalState);
 
 fn tasks(app: &App) {
     tokio::spawn(Projector::of(app).run(app.stop.clone()));
@@ -118,10 +87,10 @@ impl Projector {
     pub fn of(app: &App) -> Self {
         Self {
             pool: app.pool.clone(),
-            journal: app.engine.journal.clone(),
+            store: app.engine.store.clone(),
             leaders: app.engine.leaders.clone(),
             queue: app.projection_queue.clone(),
-            shows_behind: app.metrics.projection_behind.clone(),
+            journals_behind: app.metrics.projection_behind.clone(),
         }
     }
 
@@ -135,7 +104,7 @@ impl Projector {
                 () = self.queue.woken() => {}
                 _ = sweep.tick() => {
                     if let Err(error) = self.sweep(&mut memory).await {
-                        tracing::warn!(error = %format!("{error:#}"), "cannot find shows that are behind");
+                        tracing::warn!(error = %format!("{error:#}"), "cannot find journals that are behind");
                     }
                 }
             }
@@ -149,35 +118,35 @@ impl Projector {
         }
     }
 
-    /// Finds shows with missed commits. A show that another process leads is normally behind for only a moment, so
-    /// this process projects a show only if it has not advanced since the last sweep.
+    /// Finds journals with missed commits. A journal that another process leads is normally behind for only a moment, so
+    /// this process projects a journal only if it has not advanced since the last sweep.
     async fn sweep(&self, memory: &mut Memory) -> anyhow::Result<()> {
-        memory.positions.retain(|show, _| self.leaders.get_if_led(*show).is_some());
+        memory.positions.retain(|journal, _| self.leaders.journal_if_led(*journal).is_some());
         self.leaders.replay_cache().expire(tokio::time::Instant::now());
-        let found = self.journal.ahead_of("projected", MOST_SWEPT).await?;
-        self.shows_behind.set(i64::try_from(found.len()).unwrap_or(i64::MAX));
+        let found = self.store.ahead_of("projected", MOST_SWEPT).await?;
+        self.journals_behind.set(i64::try_from(found.len()).unwrap_or(i64::MAX));
         let (now, before) = (Instant::now(), std::mem::take(&mut memory.behind));
         let mut stuck_since = None;
-        for (show, at) in found {
-            let since = before.get(&show).filter(|(position, _)| *position == at).map(|(_, since)| *since);
+        for (journal, at) in found {
+            let since = before.get(&journal).filter(|(position, _)| *position == at).map(|(_, since)| *since);
             if let Some(since) = since {
-                self.queue.add(show);
+                self.queue.add(journal);
                 stuck_since = Some(stuck_since.map_or(since, |oldest: Instant| oldest.min(since)));
             }
-            memory.behind.insert(show, (at, since.unwrap_or(now)));
+            memory.behind.insert(journal, (at, since.unwrap_or(now)));
         }
         self.queue.stuck_since(stuck_since);
         Ok(())
     }
 
-    /// Projects all shows in the queue.
+    /// Projects all journals in the queue.
     async fn pass(&self, memory: &mut Memory) {
         self.queue.pass_started();
         memory.rewrites = self.queue.take_rewrites();
-        let shows = self.queue.shows();
+        let journals = self.queue.journals();
         let folded = async {
-            self.fold_in(memory, &shows).await?;
-            // Projects again the shows whose positions were not as remembered. The actual positions are read first.
+            self.fold_in(memory, &journals).await?;
+            // Projects again the journals whose positions were not as remembered. The actual positions are read first.
             let moved = std::mem::take(&mut memory.moved);
             self.fold_in(memory, &moved).await
         };
@@ -187,307 +156,201 @@ impl Projector {
         self.queue.pass_finished();
     }
 
-    async fn fold_in(&self, memory: &mut Memory, shows: &[ShowId]) -> anyhow::Result<()> {
-        if shows.is_empty() {
+    async fn fold_in(&self, memory: &mut Memory, journals: &[JournalId]) -> anyhow::Result<()> {
+        if journals.is_empty() {
             return Ok(());
         }
-        // The shows stay in the queue if no connection is available.
+        // The journals stay in the queue if no connection is available.
         let mut client = self.pool.get().await?;
-        self.learn_positions(&client, memory, shows).await?;
-        let mut shows = shows.iter().copied();
-        loop {
-            let mut chunk = Chunk::default();
-            let mut last = true;
-            for show in shows.by_ref() {
-                self.collect(memory, show, &mut chunk).await;
-                if chunk.rows.len() >= MOST_ROWS {
-                    last = false;
-                    break;
-                }
-            }
-            if !chunk.taken.is_empty() {
-                self.write(&mut client, memory, chunk).await?;
-            }
-            if last {
-                return Ok(());
+        self.learn_positions(&client, memory, journals).await?;
+        let (mut updates, mut rows) = (Vec::new(), 0);
+        for &journal in journals {
+            let collected = self.collect(memory, journal).await;
+            let Ok(Some(update)) = collected.inspect_err(|error| skip(memory, journal, error)) else {
+                continue;
+            };
+            rows += update.len();
+            updates.push(update);
+            if rows >= MOST_ROWS {
+                self.write(&mut client, memory, std::mem::take(&mut updates)).await?;
+                rows = 0;
             }
         }
+        self.write(&mut client, memory, updates).await
     }
 
     async fn learn_positions(
         &self,
         client: &Object,
         memory: &mut Memory,
-        shows: &[ShowId],
+        journals: &[JournalId],
     ) -> anyhow::Result<()> {
-        let unknown: Vec<uuid::Uuid> =
-            shows.iter().filter(|show| !memory.positions.contains_key(show)).map(|show| show.0).collect();
+        let unknown: Vec<uuid::Uuid> = journals
+            .iter()
+            .filter(|journal| !memory.positions.contains_key(journal))
+            .map(|journal| journal.0)
+            .collect();
         if unknown.is_empty() {
             return Ok(());
         }
-        memory.positions.extend(unknown.iter().map(|show| (ShowId(*show), 0)));
+        memory.positions.extend(unknown.iter().map(|journal| (JournalId(*journal), 0)));
         let select = "SELECT show_id, seq FROM projected WHERE show_id = ANY($1)";
         let rows = client.query(&client.prepare_cached(select).await?, &[&unknown]).await?;
         for row in rows {
-            memory.positions.insert(ShowId(row.get(0)), u64::try_from(row.get::<_, i64>(1))?);
+            memory.positions.insert(JournalId(row.get(0)), u64::try_from(row.get::<_, i64>(1))?);
         }
         Ok(())
     }
 
-    /// Adds the changes of one show to a chunk: from the state in memory if this process leads the show, otherwise
-    /// from its journal.
-    async fn collect(&self, memory: &mut Memory, show: ShowId, chunk: &mut Chunk) {
-        if show.holds_records() {
-            self.queue.take(show);
-            return;
+    /// Takes a journal from the queue. Uses the leader's state if this process leads the journal and the queue has all its new
+    /// entries, which it does not after a takeover. Otherwise it replays them.
+    async fn collect(&self, memory: &mut Memory, journal: JournalId) -> anyhow::Result<Option<Update>> {
+        if let JournalKind::Records(_) = journal.kind() {
+            self.queue.take(journal);
+            return Ok(None);
         }
-        let before = memory.positions.get(&show).copied().unwrap_or(0);
-        let is_rewrite = memory.rewrites.contains(&show);
-        if let Some(handle) = self.leaders.get_if_led(show) {
-            // The next sweep finds the show again.
-            if let Err(error) = self.collect_led(&handle, show, before, is_rewrite, chunk).await {
-                tracing::error!(%show, error = %format!("{error:#}"), "cannot update read models");
-                chunk.rows.remove(show);
-                chunk.taken.retain(|(taken, _)| *taken != show);
-                memory.positions.remove(&show);
+        let before = memory.positions.get(&journal).copied().unwrap_or(0);
+        let is_rewrite = memory.rewrites.contains(&journal);
+        let leader = self.leaders.journal_if_led(journal);
+        let (pending, committed) = if let Some(leader) = &leader {
+            // Holding the state's lock guarantees that the pending changes match the state.
+            let (update, pending, seq) = leader.read(|state| {
+                let mut pending = self.queue.take(journal);
+                let update = pending.as_mut().and_then(|Pending { span, since }| {
+                    let span = span.take().unwrap_or_else(|| Span::empty(state.seq()));
+                    // A process that has been replaced as leader without noticing may be behind the tables.
+                    let is_complete = span.covers(before, state.seq()) && state.seq() >= before;
+                    is_complete.then(|| Update::new(state, before, span, *since, is_rewrite))
+                });
+                (update, pending, state.seq())
+            });
+            if update.is_some() {
+                return Ok(update);
             }
-            return;
-        }
-        let Some(pending) = self.queue.take(show) else { return };
-        memory.positions.remove(&show);
-        let stuck = memory.behind.get(&show).filter(|(position, _)| *position == before);
-        let may_wait = before > 0 && stuck.is_none_or(|(_, since)| since.elapsed() < LONGEST_WAIT_FOR_MARK);
-        let folded = match is_rewrite {
-            true => self.fold_again(show, before).await,
-            false => self.fold_journal(show, before, may_wait).await,
+            (pending, seq)
+        } else {
+            memory.positions.remove(&journal);
+            (self.queue.take(journal), self.store.committed(journal).await?.unwrap_or(0))
         };
-        match folded {
-            Ok(Some((state, ballot, span))) => {
-                chunk.rows.add(&state, before, (before > 0 && !is_rewrite).then_some(&span.touched), true);
-                chunk.rows.add_messages(&state, &span.audited);
-                chunk.taken.push((show, pending));
-                // Past shows must not displace those that are on sale.
-                if !is_rewrite {
-                    self.leaders.replay_cache().keep(show, ballot, state);
-                }
-            }
-            Ok(None) => {}
-            // The next sweep finds the show again.
-            Err(error) => tracing::error!(%show, error = %format!("{error:#}"), "cannot update read models"),
+        let is_due = committed > before || (is_rewrite && committed == before);
+        let Some(Pending { span, since }) = pending.filter(|_| is_due) else { return Ok(None) };
+        // Past shows must not displace those that are on sale.
+        let cache = Some(self.leaders.replay_cache()).filter(|_| !is_rewrite);
+        let cached = cache.and_then(|cache| cache.take(journal));
+        let replayed = self.replay(journal, cached, span, before, committed).await?;
+        let Some(((ballot, state), mut span)) = replayed else { return Ok(None) };
+        if leader.is_some() {
+            // The queue may lack the entries because the tables rejected a new row as a duplicate.
+            span.touched.assume_rows_exist();
         }
+        let update = Update::new(&state, before, span, since, is_rewrite);
+        if let Some(cache) = cache {
+            cache.keep(journal, ballot, state);
+        }
+        Ok(Some(update))
     }
 
-    async fn collect_led(
+    /// Folds up to entry `upto`, from the `cached` state, a snapshot or the start. Effects exist only while an entry is
+    /// applied, so a state later than `before` is usable only if the messages up to it are `queued`, as after a leader stopped.
+    async fn replay(
         &self,
-        handle: &ShowHandle,
-        show: ShowId,
-        before: u64,
-        is_rewrite: bool,
-        chunk: &mut Chunk,
-    ) -> anyhow::Result<()> {
-        // After a takeover the queue lacks the last entries of the former leader. Without them, all rows of the show
-        // would be written again, at the time when its customers are already waiting.
-        let incomplete = handle.read(|state| {
-            let has_rows = (1..=state.seq).contains(&before);
-            has_rows.then(|| Some((self.queue.take_incomplete(show, before)?.since, state.seq)))?
-        });
-        if let Some((since, upto)) = incomplete {
-            let span = self.read_span(show, before, upto).await?;
-            self.queue.put_back(show, Pending { span: Some(span), since });
-        }
-        // The leadership may have changed meanwhile. If it has ended, the show stays in the queue.
-        let Some(handle) = self.leaders.get_if_led(show) else { return Ok(()) };
-        // Holding the state's lock guarantees that the pending changes match the state.
-        let unaudited = handle.read(|state| {
-            let pending = self.queue.take(show)?;
-            // A process that has been replaced as leader without noticing may be behind the tables.
-            if state.seq >= before {
-                return chunk.add(state, before, pending, is_rewrite);
-            }
-            None
-        });
-        if let Some(state) = unaudited {
-            let span = self.read_span(show, before, state.seq).await?;
-            chunk.rows.add_messages(&state, &span.audited);
-        }
-        Ok(())
-    }
-
-    /// Reads what the journal's entries after `after`, up to `upto`, touched, and their groups for the audit log.
-    async fn read_span(&self, show: ShowId, after: u64, upto: u64) -> anyhow::Result<Span> {
-        let mut span = Span::empty(after);
-        let mut entries = std::pin::pin!(self.journal.entries(show, after, upto).await?);
-        while let Some(entry) = entries.try_next().await? {
-            span.add(&entry, self.queue.sends_notices());
-        }
-        // An entry may be committed by a majority of the regions before this region's store has it.
-        anyhow::ensure!(span.upto == upto, "the journal ends at {} here, but {upto} is committed", span.upto);
-        // The show may be in the queue because the tables rejected a new row as a duplicate.
-        span.touched.assume_rows_exist();
-        Ok(span)
-    }
-
-    /// Folds the journal up to its last committed entry, from a cached state or else a snapshot on, if the journal contains
-    /// that. `None` if no entry after `before` is committed, or if the show waits for a later sweep.
-    async fn fold_journal(
-        &self,
-        show: ShowId,
-        before: u64,
-        may_wait: bool,
-    ) -> anyhow::Result<Option<Folded>> {
-        let committed = self.journal.committed(show).await?.unwrap_or(0);
-        if committed <= before {
-            return Ok(None);
-        }
-        let mut known = self.leaders.replay_cache().take(show);
-        // The state of a leader that has stopped is usually ahead of the stored mark, until the next leader sends a new
-        // one. Waiting for that avoids a fold from the first entry.
-        if let Some((ballot, state)) = known.take_if(|(_, state)| state.seq > committed)
-            && may_wait
-        {
-            self.leaders.replay_cache().keep(show, ballot, state);
-            return Ok(None);
-        }
-        if known.is_some()
-            && let Some(folded) = self.fold_entries(show, known, before, committed).await?
-        {
-            return Ok(Some(folded));
-        }
-        if let Some(stored) = self.journal.snapshot(show, committed).await?
-            && let Some(folded) = self.fold_entries(show, Some(stored), before, committed).await?
-        {
-            return Ok(Some(folded));
-        }
-        self.fold_entries(show, None, before, committed).await
-    }
-
-    /// Folds the whole committed journal. `None` if the store does not know yet that entry `before` is committed.
-    async fn fold_again(&self, show: ShowId, before: u64) -> anyhow::Result<Option<Folded>> {
-        let committed = self.journal.committed(show).await?.unwrap_or(0);
-        if committed < before {
-            return Ok(None);
-        }
-        self.fold_entries(show, None, before, committed).await
-    }
-
-    /// `None` if the journal does not contain the last entry of the `known` state, as after a region was given up or restored.
-    async fn fold_entries(
-        &self,
-        show: ShowId,
-        known: Option<(Ballot, Show)>,
+        journal: JournalId,
+        cached: Option<Known>,
+        queued: Option<Span>,
         before: u64,
         upto: u64,
-    ) -> anyhow::Result<Option<Folded>> {
-        let (mut ballot, mut state) = known.unzip();
-        let known_seq = state.as_ref().map_or(0, |state| state.seq);
-        let after = before.min(known_seq.saturating_sub(1));
-        let (mut span, mut last) = (Span::empty(before), after);
-        let mut entries = std::pin::pin!(self.journal.entries(show, after, upto).await?);
+    ) -> anyhow::Result<Option<(Known, Span)>> {
+        let span = match cached.as_ref().map(|(_, state)| state.seq()) {
+            Some(seq) if seq > before => queued.filter(|span| span.covers(before, seq)),
+            seq => seq.map(|_| Span::empty(before)),
+        };
+        if let Some(span) = span
+            && let Some(folded) = self.fold(journal, cached, span, upto).await?
+        {
+            return Ok(Some(folded));
+        }
+        if let Some(stored) = self.store.snapshot(journal, before).await?
+            && let Some(folded) = self.fold(journal, Some(stored), Span::empty(before), upto).await?
+        {
+            return Ok(Some(folded));
+        }
+        self.fold(journal, None, Span::empty(before), upto).await
+    }
+
+    /// Continues both the `known` state and the span. `None` if the store does not have the last entry of either, as after a
+    /// region was given up or restored.
+    async fn fold(
+        &self,
+        journal: JournalId,
+        known: Option<Known>,
+        mut span: Span,
+        upto: u64,
+    ) -> anyhow::Result<Option<(Known, Span)>> {
+        let (known_ballot, mut state) = known.unzip();
+        let (known_seq, mut ballot) = (state.as_ref().map_or(0, JournalState::seq), None);
+        let entries = self.store.entries(journal, known_seq.saturating_sub(1), upto.max(known_seq)).await?;
+        let mut entries = std::pin::pin!(entries);
         while let Some(entry) = entries.try_next().await? {
-            last = entry.seq;
-            if entry.seq == known_seq && Some(entry.ballot) != ballot {
+            ballot = Some(entry.ballot);
+            if entry.seq > span.upto {
+                let mut messages = Messages::default();
+                state = effects::fold(
+                    state,
+                    entry.seq,
+                    &entry.groups,
+                    &mut format_into(&mut messages, &self.queue),
+                )
+                .map_err(anyhow::Error::msg)?;
+                span.add(&entry.groups, messages);
+            } else if entry.seq > known_seq {
+                state = JournalState::fold(state, entry.seq, &entry.groups).map_err(anyhow::Error::msg)?;
+            } else if ballot != known_ballot {
                 return Ok(None);
             }
-            if entry.seq > known_seq {
-                state = Show::fold(state, entry.seq, &entry.groups).map_err(anyhow::Error::msg)?;
-                ballot = Some(entry.ballot);
-            }
-            if entry.seq > before {
-                span.add(&entry, self.queue.sends_notices());
-            }
         }
-        Ok(state.zip(ballot).filter(|_| last >= known_seq).map(|(state, ballot)| (state, ballot, span)))
+        Ok(ballot.zip(state.filter(|state| state.seq() == span.upto)).map(|known| (known, span)))
     }
 
-    async fn write(&self, client: &mut Object, memory: &mut Memory, chunk: Chunk) -> anyhow::Result<()> {
-        let Chunk { mut rows, taken } = chunk;
-        match transaction(client, &mut rows).await {
-            Ok(claimed) => {
-                self.remember(memory, &rows, &claimed);
-                Ok(())
-            }
-            // Writes each show separately, so that a show whose rows the tables reject does not block the others.
-            Err(error) if refused(&error) && taken.len() > 1 => {
-                for (show, _) in taken {
-                    self.one(client, memory, show).await?;
+    async fn write(&self, client: &mut Object, memory: &mut Memory, all: Vec<Update>) -> anyhow::Result<()> {
+        let mut batches = vec![all];
+        while let Some(updates) = batches.pop().filter(|updates| !updates.is_empty()) {
+            match write::commit(client, &updates).await {
+                Ok(claimed) => self.remember(memory, updates, &claimed),
+                Err(error) if !refused(&error) => {
+                    batches.into_iter().flatten().chain(updates).for_each(|update| self.put_back(update));
+                    return Err(error);
                 }
-                Ok(())
+                Err(error) if updates.len() == 1 => skip(memory, updates[0].journal, &error),
+                // Writes each separately, so that a journal whose rows the tables reject does not block the others.
+                Err(_) => batches.extend(updates.into_iter().map(|update| vec![update])),
             }
-            Err(error) => {
-                let shows: Vec<ShowId> = taken.iter().map(|(show, _)| *show).collect();
-                if refused(&error) {
-                    // The next sweep finds these shows again.
-                    memory.positions.retain(|show, _| !shows.contains(show));
-                    return Err(error.context(format!("{shows:?}")));
-                }
-                taken.into_iter().for_each(|(show, pending)| self.queue.put_back(show, pending));
-                Err(error)
-            }
-        }
-    }
-
-    /// Projects one show in a transaction of its own.
-    async fn one(&self, client: &mut Object, memory: &mut Memory, show: ShowId) -> anyhow::Result<()> {
-        memory.positions.remove(&show);
-        self.learn_positions(client, memory, &[show]).await?;
-        self.queue.add(show);
-        let mut chunk = Chunk::default();
-        self.collect(memory, show, &mut chunk).await;
-        if chunk.taken.is_empty() {
-            return Ok(());
-        }
-        match transaction(client, &mut chunk.rows).await {
-            Ok(claimed) => self.remember(memory, &chunk.rows, &claimed),
-            Err(error) if refused(&error) => {
-                memory.positions.remove(&show);
-                tracing::error!(%show, error = %format!("{error:#}"), "cannot update read models");
-            }
-            Err(error) => return Err(error),
         }
         Ok(())
     }
 
-    fn remember(&self, memory: &mut Memory, rows: &Rows, claimed: &HashSet<ShowId>) {
-        for position in &rows.positions {
-            if !claimed.contains(&position.show) {
-                // Another process has projected the show. Its position is read again before the next attempt.
-                memory.positions.remove(&position.show);
-                self.queue.add(position.show);
-                memory.moved.push(position.show);
-            } else if let Some(at) = memory.positions.get_mut(&position.show) {
-                *at = position.upto;
+    fn remember(&self, memory: &mut Memory, updates: Vec<Update>, claimed: &HashSet<JournalId>) {
+        for update in updates {
+            if !claimed.contains(&update.journal) {
+                // Another process has projected the journal. Its position is read again before the next attempt.
+                memory.positions.remove(&update.journal);
+                memory.moved.push(update.journal);
+                self.queue.add(update.journal);
+                self.put_back(update);
+            } else if let Some(at) = memory.positions.get_mut(&update.journal) {
+                *at = update.span.upto;
             }
         }
     }
-}
 
-impl Chunk {
-    /// Adds a show. If the pending changes lack some of its messages, returns a copy of the state, up to which the journal
-    /// must be read: the leader's own moves on meanwhile.
-    fn add(&mut self, state: &Show, before: u64, pending: Pending, is_rewrite: bool) -> Option<Show> {
-        // The pending changes are sufficient only if they continue the projected position without a gap. Otherwise
-        // all rows of the show are written.
-        let span = pending.span.as_ref().filter(|span| span.after <= before);
-        if let Some(span) = span {
-            self.rows.add_messages(state, span.audited.iter().filter(|audited| audited.seq > before));
-        }
-        let unaudited = (span.is_none() && state.seq > before).then(|| state.clone());
-        let touched = span.filter(|_| before > 0 && !is_rewrite).map(|span| &span.touched);
-        let exact = span.is_some_and(|span| span.after == before);
-        self.rows.add(state, before, touched, exact);
-        self.taken.push((state.plan.facts.show, pending));
-        unaudited
+    fn put_back(&self, Update { journal, span, since, .. }: Update) {
+        self.queue.put_back(journal, Pending { span: Some(span), since });
     }
 }
 
-async fn transaction(client: &mut Object, rows: &mut Rows) -> anyhow::Result<HashSet<ShowId>> {
-    let transaction = client.transaction().await?;
-    // A crash loses the rows together with the positions, and they are folded again. So the commit need not wait for
-    // the disk.
-    transaction.batch_execute("SET LOCAL synchronous_commit = off").await?;
-    let claimed = rows.write(&transaction).await?;
-    transaction.commit().await?;
-    Ok(claimed)
+/// The next sweep finds the journal again.
+fn skip(memory: &mut Memory, journal: JournalId, error: &anyhow::Error) {
+    tracing::error!(show = %journal, error = %format!("{error:#}"), "cannot update read models");
+    memory.positions.remove(&journal);
 }
 
 /// Whether the tables reject the rows themselves, so that another attempt would fail as well.

@@ -1,11 +1,10 @@
 //! The read models equal the fold of the journal, however they were built.
 
 mod frozen_journals;
-
-use std::time::{Duration, Instant};
+pub(crate) mod messages;
 
 use common::{RefundId, ShowId};
-use domain::{Cancel, Command, CommandRequest, Event};
+use domain::{Aggregate, Cancel, CommandRequest, Event, ShowCommand};
 use engine::leaders::CommandResult;
 use engine::testing::{database, owned_by, reserve_seat, show};
 use replication::Ballot;
@@ -28,7 +27,7 @@ async fn read_models_are_the_fold_of_the_journal_and_can_be_rebuilt() {
     assert_eq!(before.len(), 4);
     let client = app.pool.get().await.unwrap();
     client.batch_execute(FORGET_READ_MODELS).await.unwrap();
-    app.projection_queue.add(id);
+    app.projection_queue.add(id.into());
     assert_eq!(reservation_rows(&app, id).await, before);
     stop.cancel();
 }
@@ -69,13 +68,7 @@ async fn incremental_and_full_projection_give_the_same_read_models() {
     let cancel = async |reservation| {
         let refund = RefundId::new(id, common::clock::now(), rand::random());
         let command = Cancel { reservation, seats: None, by_staff: false, refund };
-        let request = CommandRequest {
-            command: Command::Cancel(command),
-            by: None,
-            key: None,
-            trace: None,
-            from: None,
-        };
+        let request = CommandRequest::new(ShowCommand::Cancel(command));
         let (_, answer) = app.engine.leaders.execute(id, request).await.unwrap();
         assert!(matches!(answer, CommandResult::Done { .. }), "{answer:?}");
     };
@@ -94,7 +87,7 @@ async fn incremental_and_full_projection_give_the_same_read_models() {
     states.sort_unstable();
     assert_eq!(states, ["canceled", "canceled", "reserved"]);
     app.pool.get().await.unwrap().batch_execute(FORGET_READ_MODELS).await.unwrap();
-    app.projection_queue.add(id);
+    app.projection_queue.add(id.into());
     assert_eq!(reservation_rows(&app, id).await, by_steps);
     stop.cancel();
 }
@@ -110,15 +103,15 @@ async fn a_show_of_another_process_is_folded_from_the_last_pass_on() {
     let client = other.pool.get().await.unwrap();
     let sell_and_project = async |seat: &str, memory: &mut super::Memory| {
         leader.engine.leaders.execute(id, reserve_seat(id, seat, None)).await.unwrap();
-        other.projection_queue.add(id);
+        other.projection_queue.add(id.into());
         projector.pass(memory).await;
         client.query_one("SELECT count(*) FROM reservations", &[]).await.unwrap().get::<_, i64>(0)
     };
     assert_eq!(sell_and_project("A1", &mut memory).await, 1);
 
     let cache = other.engine.leaders.replay_cache();
-    let (ballot, mut first) = cache.take(id).unwrap();
-    cache.keep(id, ballot, first.clone());
+    let (ballot, mut first) = cache.take(id.into()).unwrap();
+    cache.keep(id.into(), ballot, first.clone());
 
     // A fold from the start would fail at the first entry.
     let change_format = async |by: i16| {
@@ -130,15 +123,15 @@ async fn a_show_of_another_process_is_folded_from_the_last_pass_on() {
     change_format(-100).await;
 
     // The kept state has the number of the last entry, but a history without the second reservation.
-    first.seq = cache.take(id).unwrap().1.seq;
-    cache.keep(id, Ballot { attempt: ballot.attempt + 1, ..ballot }, first);
+    first.head_mut().seq = cache.take(id.into()).unwrap().1.seq();
+    cache.keep(id.into(), Ballot { attempt: ballot.attempt + 1, ..ballot }, first);
     assert_eq!(sell_and_project("A3", &mut memory).await, 3);
 
     // The next leader continues from the projector's state.
     change_format(100).await;
     owned_by(&other.engine, id, "eu", 1);
     let (handle, _) = other.engine.leaders.execute(id, reserve_seat(id, "B1", None)).await.unwrap();
-    assert_eq!(handle.read(|state| state.reservations.len()), 4);
+    assert_eq!(handle.read(|state| state.sales.reservations.len()), 4);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -152,10 +145,10 @@ async fn a_long_journal_of_another_process_is_folded_from_its_snapshot() {
     let project = async || {
         other.projection_queue.add(id);
         crate::outputs::projection::Projector::of(&other).pass(&mut super::Memory::default()).await;
-        other.engine.leaders.replay_cache().take(id).map(|(_, state)| state.seq)
+        other.engine.leaders.replay_cache().take(id).map(|(_, state)| state.seq())
     };
     let before = project().await.unwrap();
-    other.engine.journal.take_snapshot(id).await.unwrap();
+    other.engine.store.take_snapshot(id).await.unwrap();
     // A fold from the start would fail at the first entry.
     let client = other.pool.get().await.unwrap();
     client.execute("UPDATE show_journal SET format = format + 100 WHERE seq = 1", &[]).await.unwrap();
@@ -164,56 +157,72 @@ async fn a_long_journal_of_another_process_is_folded_from_its_snapshot() {
     assert!(project().await > Some(before));
 }
 
-/// The state of a leader that has stopped is ahead of the read models.
+/// Sells three seats, of which only the first is projected, and stops leading. Returns the state that a leader leaves behind.
+async fn stop_ahead_of_the_tables(leader: &App, id: ShowId) -> super::Known {
+    let sell = async |seat| leader.engine.leaders.execute(id, reserve_seat(id, seat, None)).await.unwrap().0;
+    sell("A1").await;
+    super::Projector::of(leader).pass(&mut super::Memory::default()).await;
+    sell("A2").await;
+    let state = sell("A3").await.read_journal(Clone::clone);
+    leader.engine.leaders.stop_leading();
+    (leader.engine.store.entry(id.into(), state.seq()).await.unwrap().ballot, state)
+}
+
+/// The number of reservations after a pass with this state in the cache.
+async fn project_with(app: &App, id: ShowId, (ballot, state): super::Known) -> usize {
+    app.engine.leaders.replay_cache().keep(id.into(), ballot, state);
+    app.projection_queue.add(id.into());
+    super::Projector::of(app).pass(&mut super::Memory::default()).await;
+    reservation_rows(app, id).await.len()
+}
+
+/// Makes a fold from the start fail.
+const SPOIL_FIRST_ENTRY: &str = "UPDATE show_journal SET format = format + 100 WHERE seq = 1";
+
 #[tokio::test(flavor = "multi_thread")]
 async fn a_cached_state_may_contain_entries_that_are_not_projected() {
     let (_server, url) = database(false).await;
-    let (leader, other) = (process(&url, 1), process(&url, 2));
+    let (leader, next) = (process(&url, 1), process(&url, 2));
     let id = show(&leader.engine).await;
-    let sell = async |seat| leader.engine.leaders.execute(id, reserve_seat(id, seat, None)).await.unwrap().0;
-    sell("A1").await;
-    crate::outputs::projection::Projector::of(&leader).pass(&mut super::Memory::default()).await;
-    sell("A2").await;
-    let state = sell("A3").await.read(Clone::clone);
-    sell("B1").await;
-    let ballot = other.engine.journal.entry(id, state.seq).await.unwrap().ballot;
-    other.engine.leaders.replay_cache().keep(id, ballot, state);
-    // A fold from the start would fail at the first entry.
-    let client = other.pool.get().await.unwrap();
-    client.execute("UPDATE show_journal SET format = format + 100 WHERE seq = 1", &[]).await.unwrap();
-    other.projection_queue.add(id);
-    crate::outputs::projection::Projector::of(&other).pass(&mut super::Memory::default()).await;
-    assert_eq!(reservation_rows(&other, id).await.len(), 4);
+    let cached = stop_ahead_of_the_tables(&leader, id).await;
+    owned_by(&next.engine, id, "eu", 1);
+    next.engine.leaders.execute(id, reserve_seat(id, "B1", None)).await.unwrap();
+    leader.pool.get().await.unwrap().batch_execute(SPOIL_FIRST_ENTRY).await.unwrap();
+    assert_eq!(project_with(&leader, id, cached).await, 4);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_cached_state_ahead_of_the_committed_mark_is_kept_for_a_limited_time() {
-    let (_server, url) = database(false).await;
-    let (leader, other) = (process(&url, 1), process(&url, 2));
-    let id = show(&leader.engine).await;
-    let sell = async |seat| leader.engine.leaders.execute(id, reserve_seat(id, seat, None)).await.unwrap().0;
-    let projected = sell("A1").await.read(|state| state.seq);
-    crate::outputs::projection::Projector::of(&leader).pass(&mut super::Memory::default()).await;
-    sell("A2").await;
-    let state = sell("A3").await.read(Clone::clone);
-    let (ahead, cache) = (state.seq, other.engine.leaders.replay_cache());
-    let ballot = other.engine.journal.entry(id, ahead).await.unwrap().ballot;
-    cache.keep(id, ballot, state);
-    let client = other.pool.get().await.unwrap();
-    client.execute("UPDATE show_head SET committed = seq - 1", &[]).await.unwrap();
-    let project = async |stuck_for: Duration| {
-        let mut memory = super::Memory::default();
-        memory.behind.insert(id, (projected, Instant::now().checked_sub(stuck_for).unwrap()));
-        other.projection_queue.add(id);
-        crate::outputs::projection::Projector::of(&other).pass(&mut memory).await;
-        reservation_rows(&other, id).await.len()
-    };
-    assert_eq!(project(Duration::ZERO).await, 1);
-    let (_, state) = cache.take(id).unwrap();
-    assert_eq!(state.seq, ahead);
+async fn a_cached_state_ahead_of_the_committed_mark_is_used_only_by_the_process_that_committed_it() {
+    for is_leader in [false, true] {
+        let (_server, url) = database(false).await;
+        let (leader, other) = (process(&url, 1), process(&url, 2));
+        let id = show(&leader.engine).await;
+        let cached = stop_ahead_of_the_tables(&leader, id).await;
+        let client = other.pool.get().await.unwrap();
+        client.execute("UPDATE show_head SET committed = seq - 1", &[]).await.unwrap();
+        if is_leader {
+            client.batch_execute(SPOIL_FIRST_ENTRY).await.unwrap();
+            assert_eq!(project_with(&leader, id, cached).await, 3);
+        } else {
+            assert_eq!(project_with(&other, id, cached).await, 2, "the third entry is not committed");
+        }
+    }
+}
 
-    cache.keep(id, ballot, state);
-    assert_eq!(project(super::LONGEST_WAIT_FOR_MARK).await, 2, "the third entry is not committed");
+#[tokio::test(flavor = "multi_thread")]
+async fn a_new_leader_replays_the_last_entries_of_the_former_from_the_cached_state() {
+    let (_server, url) = database(false).await;
+    let (former, next) = (process(&url, 1), process(&url, 2));
+    let id = show(&former.engine).await;
+    former.engine.leaders.execute(id, reserve_seat(id, "A1", None)).await.unwrap();
+    next.projection_queue.add(id.into());
+    super::Projector::of(&next).pass(&mut super::Memory::default()).await;
+    former.engine.leaders.execute(id, reserve_seat(id, "A2", None)).await.unwrap();
+    next.pool.get().await.unwrap().batch_execute(SPOIL_FIRST_ENTRY).await.unwrap();
+    owned_by(&next.engine, id, "eu", 1);
+    next.engine.leaders.execute(id, reserve_seat(id, "A3", None)).await.unwrap();
+    super::Projector::of(&next).pass(&mut super::Memory::default()).await;
+    assert_eq!(reservation_rows(&next, id).await.len(), 3);
 }
 
 /// The cost of a takeover must not grow with the number of reservations that the show already has.
@@ -248,20 +257,20 @@ async fn a_new_leader_writes_only_the_rows_that_changed() {
 
     // A sweep has queued the show too, without knowing its changes.
     sell(&processes[1], "B1").await;
-    processes[2].projection_queue.add(id);
+    processes[2].projection_queue.add(id.into());
     sell(&processes[2], "B2").await;
     project(&processes[2]).await;
     let third = writers().await;
     assert_eq!((third.len(), &third[..3]), (5, &second[..]));
 
     // The tables are up to date, as after another process has projected the show first.
-    processes[2].projection_queue.add(id);
+    processes[2].projection_queue.add(id.into());
     project(&processes[2]).await;
     assert_eq!(writers().await, third);
 
     let by_steps = reservation_rows(&processes[2], id).await;
     client.batch_execute(FORGET_READ_MODELS).await.unwrap();
-    processes[2].projection_queue.add(id);
+    processes[2].projection_queue.add(id.into());
     project(&processes[2]).await;
     assert_eq!(reservation_rows(&processes[2], id).await, by_steps);
 }

@@ -10,7 +10,7 @@
 //!
 //! `before` and `after` contain no secrets, and no personal data except ids.
 
-mod events;
+mod format;
 mod order;
 mod outbox;
 mod places;
@@ -18,11 +18,7 @@ mod sender;
 #[cfg(test)]
 mod tests;
 
-use common::{AuditId, RegionName, UserId};
-use jiff::Timestamp;
-use serde_json::Value;
-
-pub use events::{event_id, lines};
+pub use format::{event_id, lines};
 pub use order::RegistryCommandRecord;
 pub use outbox::{put, put_for};
 #[cfg(test)]
@@ -31,48 +27,10 @@ use sender::run;
 
 use crate::runtime::app::App;
 use crate::runtime::feature::Feature;
+pub use crate::runtime::messages::Line;
 
 pub const FEATURE: Feature = Feature { tasks, ..Feature::NONE };
 
 fn tasks(app: &App) {
     tokio::spawn(run(app.clone(), app.stop.clone()));
-}
-
-/// One line of the audit log. Its action is a `String` if it was read from a journal.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Line<Action = &'static str> {
-    pub id: AuditId,
-    pub at: Timestamp,
-    /// `None`: the system itself.
-    pub actor: Option<UserId>,
-    pub action: Action,
-    pub target: String,
-    pub before: Option<Value>,
-    pub after: Option<Value>,
-    /// Empty: unknown.
-    pub address: String,
-    /// The region of the action; for a show, its home region.
-    pub region: RegionName,
-}
-
-impl Line {
-    /// The line of a change that is made now.
-    pub fn new(
-        region: &RegionName,
-        actor: Option<UserId>,
-        address: String,
-        action: &'static str,
-        target: String,
-    ) -> Self {
-        let (id, at, region) = (AuditId::new(), common::clock::now(), region.clone());
-        Self { id, at, actor, action, target, before: None, after: None, address, region }
-    }
-
-    pub fn before(self, before: Value) -> Self {
-        Self { before: Some(before), ..self }
-    }
-
-    pub fn after(self, after: Value) -> Self {
-        Self { after: Some(after), ..self }
-    }
 }

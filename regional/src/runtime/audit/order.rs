@@ -24,7 +24,7 @@ impl RegistryCommandRecord {
     pub async fn begin(app: &App, line: Line) -> Result<Self, Problem> {
         let line = line.after(json!({ "outcome": "unknown" }));
         let client = app.db().await?;
-        outbox::put_delayed(&client, std::slice::from_ref(&line), KNOWN_WITHIN_SECS)
+        outbox::insert(&client, std::slice::from_ref(&line), KNOWN_WITHIN_SECS, None)
             .await
             .map_err(db_failed)?;
         Ok(Self { line })

@@ -36,16 +36,8 @@ pub async fn put_for(
     insert(client, lines, 0.0, cinema).await
 }
 
-/// Like [`put`], but the lines are not sent before `secs` seconds have passed.
-pub(super) async fn put_delayed(
-    client: &impl GenericClient,
-    lines: &[Line<impl AsRef<str>>],
-    secs: f64,
-) -> Result<(), tokio_postgres::Error> {
-    insert(client, lines, secs, None).await
-}
-
-async fn insert(
+/// The lines are not sent before `secs` seconds have passed.
+pub(super) async fn insert(
     client: &impl GenericClient,
     lines: &[Line<impl AsRef<str>>],
     secs: f64,

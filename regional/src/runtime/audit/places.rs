@@ -37,8 +37,9 @@ SELECT l.id, c.id, o.company_id,
   LEFT JOIN cinema_companies o ON o.cinema_id = c.id";
 
 fn cinema_in(target: &str) -> Option<CinemaId> {
-    match common::show_in(target).map(|journal| journal.kind()) {
-        Some(JournalKind::Book(cinema) | JournalKind::Cinema(cinema)) => Some(cinema),
+    match common::journal_in(target).map(|journal| journal.kind()) {
+        Some(JournalKind::Book(book)) => Some(book.cinema()),
+        Some(JournalKind::Records(records)) => records.cinema(),
         _ => target.parse().ok(),
     }
 }
@@ -62,7 +63,7 @@ pub(super) async fn of(
     let ids: Vec<Uuid> = lines.iter().map(|line| line.id).collect();
     let cinemas: Vec<_> =
         lines.iter().map(|line| line.cinema.or(cinema_in(&line.target).map(|id| id.0))).collect();
-    let shows: Vec<_> = lines.iter().map(|line| common::show_in(&line.target).map(|id| id.0)).collect();
+    let shows: Vec<_> = lines.iter().map(|line| common::journal_in(&line.target).map(|id| id.0)).collect();
     let own: Vec<_> = lines.iter().map(|line| own_in(&line.target)).collect();
     let others: Vec<_> = lines.iter().map(|line| hall_or_shift_in(&line.target)).collect();
     let statement = client.prepare_cached(PLACES).await?;

@@ -8,7 +8,7 @@ use common::proto::audit::Line as SentLine;
 use domain::testing::{Stage, facts};
 use domain::{
     Cancel, ChangeShow, CheckIn, Command, CommandRequest, Contact, Decision, MoveSeats, NewRefund, Reserve,
-    SeatSelection,
+    SalesCommand, SeatSelection, ShowCommand,
 };
 use engine::leaders::{CommandResult, LeaderError};
 use engine::testing::{database, owned_by, show};
@@ -17,9 +17,8 @@ use serde_json::{Value, json};
 use tokio_util::sync::CancellationToken;
 
 use super::*;
+use crate::outputs::projection::tests::messages::messages_of;
 use crate::runtime::app::App;
-use crate::runtime::projection_queue::PositionedRecord;
-use crate::runtime::projection_queue::relevant_records;
 use crate::testing::{FakeGlobal, TestRegion, process, wait_until};
 
 /// The lines in the outbox, in order: action, target, before, after, address.
@@ -197,9 +196,19 @@ async fn an_operator_order_is_audited_with_its_outcome_unless_it_is_refused() {
     assert_eq!(outbox::due(&client, 10).await.unwrap().len(), 3);
 }
 
+fn audit_lines(stage: &Stage) -> Vec<Line> {
+    messages_of(&stage.journal, false).into_iter().flat_map(|entry| entry.audit_lines).collect()
+}
+
 /// A command from a member of staff, with the address.
-fn by_staff(staff: UserId, command: Command) -> CommandRequest {
-    CommandRequest { command, by: Some(staff), key: None, trace: None, from: Some("203.0.113.9".into()) }
+fn by_staff(staff: UserId, command: impl Into<Command>) -> CommandRequest {
+    CommandRequest {
+        command: command.into(),
+        by: Some(staff),
+        key: None,
+        trace: None,
+        from: Some("203.0.113.9".into()),
+    }
 }
 
 #[test]
@@ -211,10 +220,10 @@ fn staff_actions_on_a_show_are_audited_and_customer_actions_are_not() {
     stage.cancel(second, None, false).unwrap();
     let lapses = stage.reserve(customer, &["B2"]).unwrap();
     let ticket = stage.ticket(first);
-    let id = stage.show.plan.facts.show;
+    let id = stage.state.plan.facts.show;
     let names = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect::<Vec<_>>();
-    let later = stage.show.starts_at + jiff::SignedDuration::from_hours(1);
-    let was = stage.show.starts_at;
+    let later = stage.state.starts_at + jiff::SignedDuration::from_hours(1);
+    let was = stage.state.starts_at;
     let waived = common::ReservationId::new(id, stage.now, 1);
     let [refund, second_refund] = [2, 3].map(|chance| common::RefundId::new(id, stage.now, chance));
     let reserve = Reserve {
@@ -237,110 +246,122 @@ fn staff_actions_on_a_show_are_audited_and_customer_actions_are_not() {
 
     let table: Vec<(Command, &str, String, Value, Value)> = vec![
         (
-            Command::Block { seats: names(&["B3", "B4"]), reason: "bro\0ken".into() },
+            ShowCommand::Block { seats: names(&["B3", "B4"]), reason: "bro\0ken".into() }.into(),
             "show.block",
             id.to_string(),
             json!({"status": "free"}),
             json!({"seats": ["B3", "B4"], "status": "blocked", "reason": "bro ken"}),
         ),
         (
-            Command::Unblock { seats: names(&["B4"]) },
+            ShowCommand::Unblock { seats: names(&["B4"]) }.into(),
             "show.unblock",
             id.to_string(),
             json!({"status": "blocked"}),
             json!({"seats": ["B4"], "status": "free"}),
         ),
         (
-            Command::ChangeShow(ChangeShow { starts_at: Some(later), ..ChangeShow::default() }),
+            ShowCommand::ChangeShow(ChangeShow { starts_at: Some(later), ..ChangeShow::default() }).into(),
             "show.reschedule",
             id.to_string(),
             json!({"starts_at": was}),
             json!({"starts_at": later}),
         ),
         (
-            Command::ChangeShow(ChangeShow { on_sale_at: Some(None), ..ChangeShow::default() }),
+            ShowCommand::ChangeShow(ChangeShow { on_sale_at: Some(None), ..ChangeShow::default() }).into(),
             "show.on_sale",
             id.to_string(),
-            json!({"on_sale_at": stage.show.on_sale_at}),
+            json!({"on_sale_at": stage.state.on_sale_at}),
             json!({"on_sale_at": null}),
         ),
         (
-            Command::CheckIn(CheckIn { ticket, nonce: "1".into(), at: None, force: true }),
+            ShowCommand::CheckIn(CheckIn { ticket, nonce: "1".into(), at: None, force: true }).into(),
             "ticket.force_check_in",
             ticket.to_string(),
             Value::Null,
             json!({"admitted_at": stage.now}),
         ),
         (
-            Command::Refund(NewRefund {
+            SalesCommand::Refund(NewRefund {
                 id: refund,
                 payment,
                 amount: Some(500),
                 reason: "Mr. Smith was ill".into(),
                 lines: domain::NamedLines::default(),
-            }),
+            })
+            .into(),
             "payment.refund",
             payment.to_string(),
             json!({"refunded": {"amount": 0, "currency": "EUR"}}),
             json!({"refund_id": refund, "amount": {"amount": 500, "currency": "EUR"}, "frees_seats": false}),
         ),
         (
-            Command::Refund(NewRefund {
+            SalesCommand::Refund(NewRefund {
                 id: second_refund,
                 payment,
                 amount: Some(1),
                 reason: "more".into(),
                 lines: domain::NamedLines::default(),
-            }),
+            })
+            .into(),
             "payment.refund",
             payment.to_string(),
             json!({"refunded": {"amount": 500, "currency": "EUR"}}),
             json!({"refund_id": second_refund, "amount": {"amount": 1, "currency": "EUR"}, "frees_seats": false}),
         ),
         (
-            Command::Cancel(Cancel { reservation: lapses, seats: None, by_staff: true, refund }),
+            ShowCommand::Cancel(Cancel { reservation: lapses, seats: None, by_staff: true, refund }).into(),
             "reservation.cancel",
             lapses.to_string(),
             json!({"status": "reserved", "seats": ["B2"]}),
             json!({"seats_given_up": ["B2"], "refund": null}),
         ),
         (
-            Command::MoveSeats(MoveSeats {
+            ShowCommand::MoveSeats(MoveSeats {
                 reservation: first,
                 moves: vec![("A4".into(), "B4".into())],
                 reason: "broken".into(),
                 blocks_old: false,
                 by_staff: true,
                 chance: 9,
-            }),
+            })
+            .into(),
             "reservation.move",
             first.to_string(),
             json!({"seats": ["A4"]}),
             json!({"seats": ["B4"], "reason": "broken"}),
         ),
         (
-            Command::RequestConfirmation { reservation: first, contact: Some(Contact::new([1; 6], b"x")) },
+            ShowCommand::RequestConfirmation {
+                reservation: first,
+                contact: Some(Contact::new([1; 6], b"x")),
+            }
+            .into(),
             "reservation.confirm",
             first.to_string(),
             Value::Null,
             json!({"address_corrected": true}),
         ),
         (
-            Command::ChangeShow(ChangeShow { prices: Some(cheaper.clone()), ..ChangeShow::default() }),
+            ShowCommand::ChangeShow(ChangeShow { prices: Some(cheaper.clone()), ..ChangeShow::default() })
+                .into(),
             "show.prices",
             id.to_string(),
             json!({"prices": facts().prices}),
             json!({"prices": cheaper}),
         ),
         (
-            Command::ChangeShow(ChangeShow { max_seats_per_customer: Some(None), ..ChangeShow::default() }),
+            ShowCommand::ChangeShow(ChangeShow {
+                max_seats_per_customer: Some(None),
+                ..ChangeShow::default()
+            })
+            .into(),
             "show.seat_limit",
             id.to_string(),
             json!({"max_seats_per_customer": 6}),
             json!({"max_seats_per_customer": null}),
         ),
         (
-            Command::CancelShow { reason: "flood".into() },
+            ShowCommand::CancelShow { reason: "flood".into() }.into(),
             "show.cancel",
             id.to_string(),
             json!({"status": "scheduled"}),
@@ -354,17 +375,10 @@ fn staff_actions_on_a_show_are_audited_and_customer_actions_are_not() {
         expected.push((action, target, before, after));
     }
     // The system cancels the remaining reservations, because the show was canceled.
-    stage.execute(Command::CancelRest { limit: 10, chance: 77 });
-    let decision = strict.submit(by_staff(staff, Command::Reserve(reserve)));
+    stage.execute(ShowCommand::CancelRest { limit: 10, chance: 77 });
+    let decision = strict.submit(by_staff(staff, ShowCommand::Reserve(reserve)));
     assert!(matches!(decision, Decision::Do(_)), "{decision:?}");
 
-    let audit_lines = |stage: &Stage| -> Vec<Line> {
-        let entries = (1..).zip(&stage.journal);
-        let audited: Vec<PositionedRecord> = entries
-            .flat_map(|(seq, groups)| relevant_records(seq, groups, true).collect::<Vec<_>>())
-            .collect();
-        audited.iter().flat_map(|audited| lines(&stage.show, audited)).collect()
-    };
     let lines = audit_lines(&stage);
     let seen: Vec<_> =
         lines.iter().map(|l| (l.action, l.target.clone(), json!(l.before), json!(l.after))).collect();
@@ -390,7 +404,7 @@ fn a_move_is_audited_unless_the_customer_made_it() {
     let (reservation, _) = stage.buy(customer, &["B1"]);
     for (by, from, to) in [(customer, "B1", "B2"), (other, "B2", "B3")] {
         let (moves, reason, chance) = (vec![(from.to_owned(), to.to_owned())], String::new(), stage.chance());
-        let command = Command::MoveSeats(MoveSeats {
+        let command = ShowCommand::MoveSeats(MoveSeats {
             reservation,
             moves,
             reason,
@@ -398,14 +412,10 @@ fn a_move_is_audited_unless_the_customer_made_it() {
             by_staff: false,
             chance,
         });
-        let decision =
-            stage.submit(CommandRequest { command, by: Some(by), key: None, trace: None, from: None });
+        let decision = stage.submit(CommandRequest { by: Some(by), ..CommandRequest::new(command.into()) });
         assert!(matches!(decision, Decision::Do(_)), "{decision:?}");
     }
-    let entries = (1..).zip(&stage.journal);
-    let audited = entries.flat_map(|(seq, groups)| relevant_records(seq, groups, false).collect::<Vec<_>>());
-    let actors: Vec<_> =
-        audited.flat_map(|audited| lines(&stage.show, &audited)).map(|line| line.actor).collect();
+    let actors: Vec<_> = audit_lines(&stage).into_iter().map(|line| line.actor).collect();
     assert_eq!(actors, [Some(other)]);
 }
 
@@ -414,20 +424,17 @@ fn a_cancellation_by_staff_is_audited_with_the_state_at_that_time() {
     let (staff, customer) = (UserId::new(), UserId::new());
     let mut stage = Stage::new();
     let (paid, payment) = stage.buy(customer, &["A3", "A4"]);
-    let id = stage.show.plan.facts.show;
+    let id = stage.state.plan.facts.show;
     for (seat, chance) in [("A4", 1), ("A3", 2)] {
         let refund = common::RefundId::new(id, stage.now, chance);
         let seats = Some(vec![seat.to_owned()]);
         let decision = stage.submit(by_staff(
             staff,
-            Command::Cancel(Cancel { reservation: paid, seats, by_staff: true, refund }),
+            ShowCommand::Cancel(Cancel { reservation: paid, seats, by_staff: true, refund }),
         ));
         assert!(matches!(decision, Decision::Do(_)), "{decision:?}");
     }
-    // The lines are derived from the final state, which includes all later changes.
-    let entries = (1..).zip(&stage.journal);
-    let audited = entries.flat_map(|(seq, groups)| relevant_records(seq, groups, false).collect::<Vec<_>>());
-    let lines: Vec<Line> = audited.flat_map(|audited| lines(&stage.show, &audited)).collect();
+    let lines: Vec<Line> = audit_lines(&stage);
     let before: Vec<Value> = lines.iter().map(|line| json!(line.before)).collect();
     assert_eq!(
         before,
@@ -449,12 +456,10 @@ fn a_refund_for_lines_and_a_cancellation_of_items_are_audited_with_their_lines()
     let refund = NewRefund { id: stage.refund_id(), payment, amount: None, reason: "x".into(), lines: named };
     let items = vec![domain::OrderedItem { code: "cola".into(), quantity: 1 }];
     let cancel = domain::CancelItems { reservation, items, refund: stage.refund_id() };
-    for command in [Command::Refund(refund), Command::CancelItems(cancel)] {
+    for command in [SalesCommand::Refund(refund), SalesCommand::CancelItems(cancel)] {
         stage.submit(by_staff(UserId::new(), command));
     }
-    let entries = (1..).zip(&stage.journal).skip(1);
-    let audited = entries.flat_map(|(seq, groups)| relevant_records(seq, groups, false).collect::<Vec<_>>());
-    let lines = audited.flat_map(|audited| lines(&stage.show, &audited));
+    let lines = audit_lines(&stage).into_iter();
     let found: Value = lines.map(|line| json!([line.action, line.after.unwrap()["lines"]])).collect();
     let euro = |amount: i64| json!({"amount": amount, "currency": "EUR"});
     let seat =
@@ -471,15 +476,19 @@ async fn audit_lines_are_written_with_the_read_models_and_survive_their_loss() {
     let stop = CancellationToken::new();
     let projector = tokio::spawn(crate::outputs::projection::Projector::of(&app).run(stop.clone()));
     let staff = UserId::new();
-    let block = |seat: &str| Command::Block { seats: vec![seat.into()], reason: "broken".into() };
+    let block = |seat: &str| ShowCommand::Block { seats: vec![seat.into()], reason: "broken".into() };
     let done = |answer: Result<(_, CommandResult), LeaderError>| {
         assert!(matches!(answer.unwrap().1, CommandResult::Done { .. }))
     };
-    done(app.engine.leaders.execute(id, by_staff(staff, block("A3"))).await);
-    let taken = app.engine.leaders.execute(id, engine::testing::reserve_seat(id, "A4", None)).await;
+    done(app.engine.leaders.dispatch(id.into(), by_staff(staff, block("A3"))).await);
+    let taken = app
+        .engine
+        .leaders
+        .dispatch(id.into(), engine::testing::reserve_seat(id, "A4", None).map(Into::into))
+        .await;
     done(taken);
     // Refused, because the seat is held.
-    let refused = app.engine.leaders.execute(id, by_staff(staff, block("A4"))).await.unwrap().1;
+    let refused = app.engine.leaders.dispatch(id.into(), by_staff(staff, block("A4"))).await.unwrap().1;
     assert!(matches!(refused, CommandResult::Refused { .. }), "{refused:?}");
     wait_until("the first line", async || waiting(&app).await.len() == 1).await;
     assert_eq!(waiting(&app).await[0].4, "203.0.113.9");
@@ -489,13 +498,16 @@ async fn audit_lines_are_written_with_the_read_models_and_survive_their_loss() {
     stop.cancel();
     projector.await.unwrap();
     done(
-        app.engine.leaders.execute(id, by_staff(staff, Command::Unblock { seats: vec!["A3".into()] })).await,
+        app.engine
+            .leaders
+            .dispatch(id.into(), by_staff(staff, ShowCommand::Unblock { seats: vec!["A3".into()] }))
+            .await,
     );
     let next = process(&url, 2);
     owned_by(&next.engine, id, "us", 2);
     let stop = CancellationToken::new();
     let projector = tokio::spawn(crate::outputs::projection::Projector::of(&next).run(stop.clone()));
-    next.projection_queue.add(id);
+    next.projection_queue.add(id.into());
     wait_until("the second line", async || waiting(&app).await.len() == 2).await;
     let ids = "SELECT array_agg(id ORDER BY id) FROM audit_outbox";
     let client = app.pool.get().await.unwrap();
@@ -510,7 +522,7 @@ async fn audit_lines_are_written_with_the_read_models_and_survive_their_loss() {
     owned_by(&again.engine, id, "eu", 1);
     again.engine.leaders.get(id).await.unwrap();
     let projector = tokio::spawn(crate::outputs::projection::Projector::of(&again).run(stop.clone()));
-    again.projection_queue.add(id);
+    again.projection_queue.add(id.into());
     wait_until("both lines again", async || waiting(&app).await.len() == 2).await;
     let after: Vec<uuid::Uuid> = client.query_one(ids, &[]).await.unwrap().get(0);
     assert_eq!(before, after);

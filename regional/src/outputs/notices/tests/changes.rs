@@ -3,7 +3,10 @@
 use common::{PaymentId, ReservationId};
 use domain::exchange::{ExchangeCommand, appraise, payment_id};
 use domain::testing::{facts, terms};
-use domain::{CancelItems, Created, Decision, NamedLines, NewRefund, OrderedItem, Outcome, Reserve};
+use domain::{
+    CancelItems, Command, Created, Decision, NamedLines, NewRefund, OrderedItem, Outcome, Reserve,
+    SalesCommand,
+};
 
 use super::*;
 
@@ -46,22 +49,22 @@ impl Shop {
         (order, payment)
     }
 
-    fn send(&mut self, by: UserId, command: Command) {
+    fn send(&mut self, by: UserId, command: impl Into<Command>) {
         let decision =
-            self.stage.submit(CommandRequest { command, by: Some(by), key: None, trace: None, from: None });
+            self.stage.submit(CommandRequest { by: Some(by), ..CommandRequest::new(command.into()) });
         assert!(matches!(decision, Decision::Do(_)), "{decision:?}");
     }
 
     fn cancel(&mut self, by: UserId, reservation: ReservationId, seat: Option<&str>) {
         let (seats, refund) = (seat.map(|seat| vec![seat.to_owned()]), self.stage.refund_id());
-        self.send(by, Command::Cancel(Cancel { reservation, seats, by_staff: by == self.staff, refund }));
+        self.send(by, ShowCommand::Cancel(Cancel { reservation, seats, by_staff: by == self.staff, refund }));
     }
 
     fn refund(&mut self, payment: PaymentId, amount: Option<i64>, lines: NamedLines) -> common::RefundId {
         let id = self.stage.refund_id();
         self.send(
             self.staff,
-            Command::Refund(NewRefund { id, payment, amount, reason: "noise".into(), lines }),
+            SalesCommand::Refund(NewRefund { id, payment, amount, reason: "noise".into(), lines }),
         );
         id
     }
@@ -70,8 +73,8 @@ impl Shop {
     fn exchange(&mut self, old: ReservationId, seat: &str) -> ReservationId {
         let (customer, stage) = (Some(self.ann), &mut self.stage);
         let trade_in =
-            Some(appraise(&stage.show, old, None, customer, false, stage.now, stage.version).unwrap());
-        let id = ReservationId::new(stage.show.id(), stage.now, stage.chance());
+            Some(appraise(&stage.state, old, None, customer, false, stage.now, stage.version).unwrap());
+        let id = ReservationId::new(stage.state.id(), stage.now, stage.chance());
         let reserve = Reserve {
             id,
             reference: "NEW".into(),
@@ -84,13 +87,13 @@ impl Shop {
             by_staff: false,
             or_for_guest: None,
         };
-        self.send(self.ann, Command::Exchange(Box::new(ExchangeCommand::Start { reserve, trade_in })));
+        self.send(self.ann, ShowCommand::Exchange(Box::new(ExchangeCommand::Start { reserve, trade_in })));
         if let Ok(difference) = self.stage.start_payment(id, Method::Card) {
             self.stage.settle(difference, Outcome::Completed);
         }
         let take =
-            ExchangeCommand::Take(self.stage.show.take_for(payment_id(id)).unwrap(), self.stage.refund_id());
-        self.send(self.ann, Command::Exchange(Box::new(take)));
+            ExchangeCommand::Take(self.stage.state.take_for(payment_id(id)).unwrap(), self.stage.refund_id());
+        self.send(self.ann, ShowCommand::Exchange(Box::new(take)));
         self.stage.settle(payment_id(id), Outcome::Completed);
         id
     }
@@ -127,8 +130,8 @@ fn cash_is_handed_out_by_staff_and_otherwise_waits_at_the_counter() {
         assert_eq!(gist(&shop.only()), format!("order_canceled A1, {amount} cash"));
         shop.cancel(shop.ann, order, Some("A3"));
         assert_eq!(gist(&shop.only()), format!("order_canceled A3, {amount} cash_owed"));
-        shop.stage.execute(Command::CancelShow { reason: "flood".into() });
-        shop.stage.execute(Command::CancelRest { limit: 9, chance: 77 });
+        shop.stage.execute(ShowCommand::CancelShow { reason: "flood".into() });
+        shop.stage.execute(ShowCommand::CancelRest { limit: 9, chance: 77 });
         assert_eq!(gist(&shop.only()), format!("show_canceled A4, {amount} cash_owed"));
     }
 }
@@ -142,7 +145,7 @@ fn each_refund_says_whether_the_tickets_stay_valid() {
     assert_eq!(gist(&named), "order_refunded A4, 2.00 EUR card");
     assert_eq!(named.details.valid_seats, ["A3", "A4"]);
     let (items, refund) = (vec![OrderedItem { code: "cola".into(), quantity: 1 }], shop.stage.refund_id());
-    shop.send(shop.staff, Command::CancelItems(CancelItems { reservation, items, refund }));
+    shop.send(shop.staff, SalesCommand::CancelItems(CancelItems { reservation, items, refund }));
     let item = shop.only();
     assert_eq!(gist(&item), "order_refunded A3 A4, 3.90 EUR card");
     assert_eq!(item.details.items, ["1 x Cola"]);
@@ -158,11 +161,11 @@ fn a_failed_refund_is_told_and_so_is_its_payment_by_hand() {
     let (_, payment) = shop.buy(&["A3"], &[], Method::Card);
     let refund = shop.refund(payment, Some(300), NamedLines::default());
     assert_eq!(gist(&shop.only()), "order_refunded A3, 3.00 EUR card");
-    shop.stage.execute(Command::SettleRefund { refund, failed: Some("closed".into()) });
+    shop.stage.execute(SalesCommand::SettleRefund { refund, failed: Some("closed".into()) });
     assert_eq!(gist(&shop.only()), "refund_owed A3, 3.00 EUR owed");
     for (amount, in_cash, told) in [(100, false, "1.00 EUR manual"), (200, true, "2.00 EUR cash")] {
         let manual = domain::ManualRefund { payment, amount: Some(amount), reason: "owed".into(), in_cash };
-        shop.send(shop.staff, Command::RefundManually(manual));
+        shop.send(shop.staff, SalesCommand::RefundManually(manual));
         assert_eq!(gist(&shop.only()), format!("order_refunded A3, {told}"));
     }
 }
@@ -174,10 +177,10 @@ fn a_hold_causes_a_notice_only_if_money_goes_back() {
     shop.cancel(shop.staff, given_up, None);
     assert_eq!(shop.news(), []);
     let reservation = shop.stage.reserve(shop.ann, &["A3"]).unwrap();
-    let id = PaymentId::new(reservation.show(), shop.stage.now, 1);
+    let id = PaymentId::new(reservation.journal(), shop.stage.now, 1);
     let (method, token) = (Method::GiftCard, Some("card".into()));
     let part = domain::StartPayment { id, reservation, method, token, limit: Some(400), chance: 1 };
-    shop.send(shop.ann, Command::StartPayment(part));
+    shop.send(shop.ann, SalesCommand::StartPayment(part));
     shop.stage.settle(id, Outcome::Completed);
     let late = shop.stage.start_payment(reservation, Method::Card).unwrap();
     shop.stage.settle(late, Outcome::Failed { reason: "timeout".into(), declined: false });
@@ -211,11 +214,17 @@ fn one_notice_tells_an_exchange_and_one_its_cancellation() {
     shop.cancel(shop.staff, dearer, None);
     // The refund passes through both earlier orders.
     for _ in 0..2 {
-        let refund =
-            shop.stage.show.refunds.keys().filter(|id| shop.stage.show.put_back_for(*id).is_some()).last();
-        let (_, put_back) = shop.stage.show.put_back_for(refund.unwrap()).unwrap();
+        let refund = shop
+            .stage
+            .state
+            .sales
+            .refunds
+            .keys()
+            .filter(|id| shop.stage.state.sales.put_back_for(*id).is_some())
+            .last();
+        let (_, put_back) = shop.stage.state.sales.put_back_for(refund.unwrap()).unwrap();
         let command = ExchangeCommand::PutBack(put_back, shop.stage.refund_id());
-        shop.send(shop.staff, Command::Exchange(Box::new(command)));
+        shop.send(shop.staff, ShowCommand::Exchange(Box::new(command)));
     }
     assert_eq!(gist(&shop.only()), "order_canceled B1, 10.90 EUR cash_of_exchange REF, 5.50 EUR card");
 }
@@ -226,7 +235,7 @@ fn a_change_of_time_tells_until_when_everything_is_refunded() {
     shop.buy(&["A3"], &[], Method::Card);
     for (minutes, until) in [(100, "2027-03-02T13:00:00+01:00"), (48 * 60, "2027-03-03T13:00:00+01:00")] {
         let starts_at = Some(shop.stage.now + SignedDuration::from_mins(minutes));
-        shop.send(shop.staff, Command::ChangeShow(ChangeShow { starts_at, ..ChangeShow::default() }));
+        shop.send(shop.staff, ShowCommand::ChangeShow(ChangeShow { starts_at, ..ChangeShow::default() }));
         assert_eq!(shop.only().details.full_refund_until_local, until);
     }
 }
@@ -238,7 +247,7 @@ fn a_change_of_time_is_told_however_soon_the_customer_cancels() {
     shop.cancel(shop.staff, order, Some("A4"));
     shop.news();
     let starts_at = Some(shop.stage.now + SignedDuration::from_mins(100));
-    shop.send(shop.staff, Command::ChangeShow(ChangeShow { starts_at, ..ChangeShow::default() }));
+    shop.send(shop.staff, ShowCommand::ChangeShow(ChangeShow { starts_at, ..ChangeShow::default() }));
     shop.stage.pass(1);
     shop.cancel(shop.ann, order, None);
     let told: Vec<String> = shop.news().iter().map(gist).collect();
@@ -256,12 +265,12 @@ fn a_notice_does_not_depend_on_how_soon_the_next_steps_follow() {
     told.push(shop.only());
     shop.cancel(shop.ann, reservation, Some("B1"));
     told.push(shop.only());
-    shop.send(shop.staff, Command::RequestConfirmation { reservation, contact: None });
+    shop.send(shop.staff, ShowCommand::RequestConfirmation { reservation, contact: None });
     told.push(shop.only());
     for (from, to) in [("B2", "B4"), ("B4", "B1")] {
         let (moves, reason, chance) = (vec![(from.into(), to.into())], "broken".into(), shop.stage.chance());
         let moved = MoveSeats { reservation, moves, reason, blocks_old: false, by_staff: true, chance };
-        shop.send(shop.staff, Command::MoveSeats(moved));
+        shop.send(shop.staff, ShowCommand::MoveSeats(moved));
         told.push(shop.only());
     }
     shop.refund(payment, None, NamedLines::default());

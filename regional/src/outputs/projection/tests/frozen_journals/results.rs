@@ -3,47 +3,43 @@
 use common::proto::events::Event;
 use common::proto::notices::Details;
 use domain::movements::{LineMovement, Movement};
-use domain::{CommandRecord, JournalState, Show};
+use domain::{Aggregate, JournalState, Sales};
 use serde_json::{Value, json};
 use uuid::Uuid;
 
 use crate::catalogue::restores::Restores;
-use crate::outputs::notices::{Notice, Recipient};
-use crate::outputs::projection::rows::Rows;
-use crate::runtime::audit::Line;
-use crate::runtime::projection_queue::{PositionedRecord, relevant_records};
+use crate::outputs::projection::tests::messages::{messages_after, messages_of};
+use crate::runtime::messages::{Line, Messages, Notice, Recipient};
 use crate::sales::reservations::receipts::{self, ReceiptView};
 
 /// Not `domain::FORMAT`, which may increase while the files stay as they are.
 const FORMAT: i16 = 1;
 
-/// The results of each entry, as a projector that is never behind derives them, and then all receipts.
+/// The results of each entry, and then all receipts. Fails if a fold from a snapshot gives other messages.
 pub fn of(journal: &str) -> Result<Vec<Value>, String> {
+    let journal = journal.lines().map(|entry| domain::decode(FORMAT, entry.as_bytes()));
+    let journal = journal.collect::<Result<Vec<_>, _>>()?;
+    let (messages, half) = (messages_of(&journal, true), journal.len() / 2);
+    if messages_after(&journal, half, true) != messages[half..] {
+        return Err(format!("the snapshot of entry {half} gives other messages"));
+    }
     let mut state: Option<JournalState> = None;
     let mut results = Vec::new();
-    for (seq, entry) in (1_u64..).zip(journal.lines()) {
-        let failed = |why: String| format!("entry {seq}: {why}");
-        let groups = domain::decode(FORMAT, entry.as_bytes()).map_err(failed)?;
-        state = JournalState::fold(state, seq, &groups).map_err(failed)?;
-        if let Some(show) = state.as_ref().and_then(JournalState::as_show) {
-            results.extend(of_entry(show, seq, &groups));
-        }
+    for ((seq, records), messages) in (1_u64..).zip(&journal).zip(&messages) {
+        state = JournalState::fold(state, seq, records)?;
+        results.extend(state.iter().flat_map(|state| of_entry(state, seq, messages)));
     }
-    if let Some(show) = state.as_ref().and_then(JournalState::as_show) {
-        results.extend(all_receipts(show));
-    }
+    results.extend(state.iter().filter_map(JournalState::sales).flat_map(all_receipts));
     Ok(results)
 }
 
-fn of_entry(show: &Show, seq: u64, groups: &[CommandRecord]) -> Vec<Value> {
-    let records: Vec<PositionedRecord> = relevant_records(seq, groups, true).collect();
-    let mut rows = Rows::default();
-    rows.add_messages(show, &records);
-    let mut results: Vec<Value> = show.movements(seq - 1).map(|moved| movement(&moved)).collect();
-    results.extend(show.line_movements(seq - 1).map(|line| line_movement(&line)));
-    results.extend(rows.notices.iter().map(|(_, one)| notice(one)));
-    results.extend(rows.events.iter().map(|(_, one)| event(one)));
-    results.extend(rows.audit_lines.iter().map(|(_, one)| audit_line(one)));
+fn of_entry(state: &JournalState, seq: u64, messages: &Messages) -> Vec<Value> {
+    let mut results: Vec<Value> = state.movements(seq - 1).iter().map(movement).collect();
+    let lines = state.sales().into_iter().flat_map(|sales| sales.line_movements(seq - 1));
+    results.extend(lines.map(|line| line_movement(&line)));
+    results.extend(messages.notices.iter().map(notice));
+    results.extend(messages.events.iter().map(event));
+    results.extend(messages.audit_lines.iter().map(audit_line));
     for result in &mut results {
         result["entry"] = json!(seq);
     }
@@ -51,19 +47,19 @@ fn of_entry(show: &Show, seq: u64, groups: &[CommandRecord]) -> Vec<Value> {
 }
 
 /// As the API returns them, and as the read model stores them.
-fn all_receipts(show: &Show) -> Vec<Value> {
-    let mut orders: Vec<_> = show.reservations.values().collect();
+fn all_receipts(sales: &Sales) -> Vec<Value> {
+    let mut orders: Vec<_> = sales.reservations.values().collect();
     // The order within the state is free to change.
     orders.sort_by_cached_key(|order| order.id.to_string());
     let mut results = Vec::new();
     for order in orders {
-        for receipt in show.receipts_of(&order) {
-            let mut view = json!(ReceiptView::of(show, receipt, &Restores::default()));
+        for receipt in sales.receipts_of(&order) {
+            let mut view = json!(ReceiptView::of(sales, receipt, &Restores::default()));
             view["result"] = json!("receipt");
             view["reservation"] = json!(order.id);
             results.push(view);
         }
-        if let Some(column) = receipts::stored(show, &order) {
+        if let Some(column) = receipts::stored(sales, &order) {
             results.push(json!({ "result": "stored_receipts", "reservation": order.id, "column": column }));
         }
     }
