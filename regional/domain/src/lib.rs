@@ -1,90 +1,80 @@
-//! The show core: the rules of selling seats.
+//! The rules of the platform's journals.
 //!
-//! [`decide`] turns a command and the present state into events or a refusal; [`Show::apply`] folds events
-//! into the state. A show's journal is the list of its events, and its state is the result of folding them.
-//! A journal of [`records`] has another kind of state, and [`JournalState`] is either.
-//!
-//! Each feature has a folder with the contents of its commands and events, its decisions, its fold and its part of the
-//! state. [`Command`], [`Event`] and [`Refusal`] list all kinds. `decide.rs`, `apply.rs` and `facts.rs` match on them
-//! without a wildcard, so a new kind does not compile until each of the three handles it.
+//! A journal is a list of [`Event`]s, and its state is the result of folding them. Each kind of state is an [`Aggregate`]
+//! with its own id and commands: a [`Show`], a business [`Day`], a [`GiftBook`], or [`records`]. [`JournalState`] is any of
+//! them. Shows and days contain [`Sales`]. [`baskets`] span several journals, [`work`] finishes what a command has left
+//! open, and [`effects`] tell others what has happened.
 //!
 //! Invariant: no I/O, no clock, no randomness, no async code (a test reads the source files and checks this). Times,
 //! ids and random numbers arrive with the command, so that every replica folds the same journal to the same state.
 
-mod admission;
-mod apply;
 pub mod baskets;
-mod change_times;
-mod command;
 mod compact;
-mod decide;
-mod event;
-pub mod exchange;
-mod facts;
-mod gift_codes;
-pub mod gift_orders;
-pub mod imports;
-mod journal_state;
-mod keys;
-mod life_cycle;
+mod day;
+pub mod effects;
+pub mod gift_book;
+mod journal;
+pub mod legacy;
 mod obstacles;
-mod orders;
-mod payments;
-mod pricing;
 pub mod problems;
-mod reading;
 pub mod records;
 mod refusals;
-mod seating;
-mod snapshot;
-mod state;
+pub mod sales;
+mod show;
 #[cfg(any(test, feature = "testing"))]
 pub mod testing;
 #[cfg(test)]
 mod tests;
 pub mod versions;
-pub mod waiting;
+pub mod work;
 
-pub use admission::{
-    AddressCorrection, Admission, CheckIn, Exit, GroupScan, Party, Reissue, ScanPurpose, Ticket,
-    TicketStatus, UndoScan, UsedCancellation,
-};
-pub use command::{Command, CommandRequest, Decision, KeyUse};
 pub use compact::{Moment, Named, Owned, Slab, Slot, WithId};
-pub use decide::{decide, decide_at};
-pub use event::{CommandRecord, Event, FORMAT, Key, decode, encode};
-pub use facts::{CashFlow, CommandFacts, EventFacts, Touch};
-pub use gift_codes::{Claim, book, vouchers};
-pub use journal_state::JournalState;
-pub use life_cycle::{
-    ChangeShow, CorrectableFacts, Created, DetailsChange, DetailsPatch, FactsCorrection, FilmChange,
-    KNOWN_ATTRIBUTES, MAX_ADVERTISING_MIN, MAX_ATTRIBUTES, MAX_CLEANING_MIN, MAX_DELAY_MIN, MAX_INTERVAL_MIN,
-    RefundTier, Rules, SaleEnds, ShowDetails, ShowFilm, USUAL_CLEANING_MIN, Visibility, attribute,
-    checked_attributes, language_tag,
+pub use day::{Day, DayCommand, gift_orders};
+pub use gift_book::{Claim, GiftBook};
+pub use journal::snapshot::SNAPSHOT_FORMAT;
+pub use journal::{
+    Aggregate, CashFlow, Command, CommandFacts, CommandRecord, CommandRequest, Context, Decision, Event,
+    EventFacts, FORMAT, Folded, Head, JournalState, Key, Touch, Verdict, decode, encode,
 };
 pub use obstacles::Obstacle;
-pub use orders::{
-    Before, Cancel, CancelItems, Cancellation, ChangeSeats, Contact, ContactDigest, ForGuest, Line, Origin,
-    PayAtCounter, Purpose, Reservation, ReservationStatus, Reserve, Right, Rule, SeatLine, Waiver,
-    acts_as_staff, check_confirmation, chosen, due, offers_counter_online, quote_items, right_to_cancel,
+pub use refusals::Refusal;
+pub use sales::orders::{
+    Before, CancelItems, Cancellation, Category, Contact, ContactDigest, Goods, Line, Origin, Purpose,
+    Reservation, ReservationStatus, Rule, SeatLine, Ticket, TicketStatus, Waiver, acts_as_staff, chosen,
+    quote_items,
 };
-pub use payments::{
+pub use sales::payments::{
     CASH_NOT_COLLECTED, Dispute, DisputeStatus, FirstResult, GivenBack, Handout, ManualRefund, Method,
     MethodFacts, NamedLines, NewRefund, Outcome, Payment, PaymentStatus, Refund, RefundStatus,
-    ReverseHandout, RoundedPayment, Settler, StartPayment, attempts, movements, refund_steps, steps,
+    ReverseHandout, RoundedPayment, Settler, StartPayment, attempts, movements,
 };
-pub use pricing::{
+pub use sales::pricing::{
     Breakdown, BreakdownLine, CategoryTerms, Credit, Fee, FeeBasis, LineId, LineKind, MenuItem, Order,
-    OrderLine, OrderedItem, PriceLine, PriceRule, Quote, Rate, Receipt, ReceiptHeading, ReceiptKind,
-    RuleDates, RulePrice, RuleTimes, SalesChannel, Screening, Seller, ShowFormat, Tax, TaxPart, TaxRate,
-    TaxTotal, Terms, quote, select_prices,
+    OrderLine, OrderedItem, PayAtCounter, Quote, Rate, Receipt, ReceiptHeading, ReceiptKind, RefundTier,
+    SalesChannel, Seller, Tax, TaxPart, TaxRate, TaxTotal, Terms,
 };
-pub use refusals::Refusal;
-pub use seating::{
-    Category, ChangeHall, HallChange, MoveSeats, Place, Plan, PlanRow, PlanSeat, Row, Seat, SeatMove,
-    SeatNumber, SeatSelection, SeatState, SeatStatus, SeatType, ShowHall, Spot, anonymous_rows, best_seats,
-    neighbours, prices_for, seat_name, seat_types,
+pub use sales::{Heading, Sales, SalesCommand, SeatChange, Sells};
+pub use show::admission::{
+    AddressCorrection, Admission, CheckIn, Exit, GroupScan, Party, Reissue, ScanPurpose, UndoScan,
+    UsedCancellation,
 };
-pub use snapshot::SNAPSHOT_FORMAT;
-pub use state::{Show, ShowStatus};
+pub use show::life_cycle::{
+    ChangeShow, CorrectableFacts, Created, DetailsChange, DetailsPatch, FactsCorrection, FilmChange,
+    KNOWN_ATTRIBUTES, MAX_ADVERTISING_MIN, MAX_ATTRIBUTES, MAX_CLEANING_MIN, MAX_DELAY_MIN, MAX_INTERVAL_MIN,
+    Rules, SaleEnds, ShowDetails, ShowFilm, USUAL_CLEANING_MIN, Visibility, attribute, checked_attributes,
+    language_tag,
+};
+pub use show::orders::{
+    Cancel, ChangeSeats, ForGuest, Reserve, Right, check_confirmation, offers_counter_online, quote,
+    right_to_cancel,
+};
+pub use show::prices::{
+    PriceLine, PriceRule, RuleDates, RulePrice, RuleTimes, Screening, ShowFormat, select_prices,
+};
+pub use show::seating::{
+    ChangeHall, HallChange, MoveSeats, Place, Plan, PlanRow, PlanSeat, Row, Seat, SeatMove, SeatNumber,
+    SeatSelection, SeatState, SeatStatus, SeatType, ShowHall, Spot, anonymous_rows, best_seats, neighbours,
+    prices_for, seat_name, seat_types,
+};
+pub use show::{Show, ShowCommand, ShowStatus, exchange, imports, vouchers, waiting};
 pub use types::places::{ANY_PLACE, ANY_WHEELCHAIR_PLACE, is_anonymous};

@@ -1,11 +1,11 @@
-//! The refusals of a show, and the problem response of each. [`crate::problems`] explains their error codes.
+//! The refusals of commands, and the problem response of each. [`crate::problems`] explains their error codes.
 
 use jiff::Timestamp;
 use types::{FieldError, PaymentId, Problem, UserId};
 
 use crate::Obstacle;
 
-/// The reasons for which a show refuses a command. Each has a stable code in the API.
+/// The reasons for which a journal refuses a command. Each has a stable code in the API.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Refusal {
     SeatsUnavailable(Vec<String>),

@@ -3,9 +3,9 @@
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use types::problem::FieldError;
-use types::{BasketId, GiftCodeId, PaymentId, Problem, ReservationId};
+use types::{BasketId, GiftCodeId, JournalId, JournalKind, PaymentId, Problem, ReservationId};
 
-use super::intent::{Intent, Tender};
+use super::{Intent, Tender};
 use crate::{Event, Refusal};
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -87,8 +87,9 @@ impl From<Problem> for Failure {
 
 impl Failure {
     /// The refusal of a part. It names the show, because a basket has several.
-    pub fn of(refusal: Refusal, journal: types::ShowId) -> Self {
+    pub fn of(refusal: Refusal, journal: JournalId) -> Self {
         let problem = Problem::from(refusal);
-        if journal.is_show() { problem.with("show_id", journal) } else { problem }.into()
+        let JournalKind::Show(show) = journal.kind() else { return problem.into() };
+        problem.with("show_id", show).into()
     }
 }

@@ -4,11 +4,11 @@
 use serde::{Deserialize, Serialize};
 use types::{BasketId, Currency, GiftCodeId, PaymentId, RedemptionId, ReservationId, UserId};
 
-use crate::book::{CodeDigest, Issue, PaidWith, Worth};
-use crate::payments::round;
-use crate::pricing::tax::sum;
-use crate::snapshot::packed;
-use crate::vouchers::Discount;
+use crate::gift_book::{CodeDigest, Issue, PaidWith, Worth};
+use crate::journal::snapshot::packed;
+use crate::sales::payments::round;
+use crate::sales::pricing::Discount;
+use crate::sales::pricing::tax::sum;
 use crate::{Key, Method, OrderedItem, SeatType};
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -30,7 +30,7 @@ pub struct Intent {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Part {
     pub reservation: ReservationId,
-    pub goods: Goods,
+    pub goods: PartGoods,
     pub tickets: usize,
     /// In this order, each discounts the dearest seat that has no discount.
     pub vouchers: Vec<Use>,
@@ -44,7 +44,7 @@ pub struct Part {
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Goods {
+pub enum PartGoods {
     Seats {
         reference: String,
         seats: Vec<SeatWish>,

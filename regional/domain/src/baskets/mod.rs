@@ -10,21 +10,19 @@
 
 mod appraisal;
 mod commands;
-mod day;
 mod events;
 mod intent;
 mod parts;
 mod plan;
 mod state;
-mod steps;
 
-pub use appraisal::{Appraisal, AppraisedSeat, appraise};
-pub use commands::BasketCommand;
-pub(crate) use commands::decide;
-pub(crate) use day::takes;
-pub use day::{day_facts, unsold};
+pub(crate) use appraisal::seats_of;
+pub use appraisal::{Appraisal, AppraisedSeat};
+pub use commands::{BasketCommand, PartCommand};
 pub use events::{BasketEvent, Failure};
-pub use intent::{Goods, Intent, NewCard, Part, SeatWish, Share, Tender, Use};
+pub use intent::{Intent, NewCard, Part, PartGoods, SeatWish, Share, Tender, Use};
+pub(crate) use parts::apply_part;
 pub use plan::{Draft, DraftPart, Offer, assign_vouchers, plan};
-pub use state::{Basket, Baskets, PartStatus, Status};
-pub use steps::{Action, Run, Step};
+pub use state::{Basket, Baskets, Status};
+
+pub use crate::sales::orders::PartStatus;

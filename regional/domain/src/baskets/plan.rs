@@ -5,11 +5,10 @@ use std::cmp::Reverse;
 use jiff::Timestamp;
 use types::{BasketId, Currency, GiftCodeId, PaymentId, RedemptionId, ReservationId, UserId};
 
-use super::appraisal::Appraisal;
-use super::intent::{Goods, Intent, NewCard, Part, Share, Tender, Use};
-use crate::book::{CodeDigest, GiftCode, Worth};
-use crate::payments::round;
-use crate::vouchers::Discount;
+use super::{Appraisal, Intent, NewCard, Part, PartGoods, Share, Tender, Use};
+use crate::gift_book::{CodeDigest, GiftCode, Worth};
+use crate::sales::payments::round;
+use crate::sales::pricing::Discount;
 use crate::{Key, Method};
 
 /// Each use is a step of its own, and all steps must end before the basket is late.
@@ -31,7 +30,7 @@ pub struct Draft {
 #[derive(Clone, Debug)]
 pub struct DraftPart {
     pub reservation: ReservationId,
-    pub goods: Goods,
+    pub goods: PartGoods,
     pub vouchers: Vec<(GiftCodeId, Discount)>,
     pub appraisal: Appraisal,
 }
@@ -101,7 +100,7 @@ impl Purse {
     }
 
     fn pay_part(&mut self, DraftPart { reservation, goods, vouchers, appraisal }: DraftPart) -> Part {
-        let (show, now, mut due) = (reservation.show(), self.now, appraisal.due);
+        let (journal, now, mut due) = (reservation.journal(), self.now, appraisal.due);
         let cards = self.left.cards.iter_mut();
         let mut paid: Vec<_> =
             cards.map(|(card, left)| (Method::GiftCard, take(left, &mut due), Some(*card))).collect();
@@ -111,14 +110,14 @@ impl Purse {
         // Tickets are issued by a payment, also free ones.
         paid.retain(|(method, amount, _)| *amount > 0 || (appraisal.due == 0 && *method == Method::Cash));
         let share = |(method, amount, card)| Share {
-            payment: PaymentId::new(show, now, self.draw(1)),
+            payment: PaymentId::new(journal, now, self.draw(1)),
             method,
             amount,
             card,
         };
         let shares = paid.into_iter().map(share).collect();
         let used = |(voucher, discount)| Use {
-            redemption: RedemptionId::new(show, now, self.draw(1)),
+            redemption: RedemptionId::new(journal, now, self.draw(1)),
             voucher,
             discount,
         };

@@ -1,16 +1,16 @@
-//! What a journal's state has of baskets, and its fold.
+//! The baskets that a business day decides.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
-use types::{BasketId, GiftCodeId, ReservationId, ShowBound};
+use types::BasketId;
 
-use super::events::{BasketEvent, Failure};
-use super::intent::{Intent, Tender};
-use crate::snapshot::{Pack, Reader, Writer, packed};
-use crate::{Reservation, Show, Slot};
+use super::parts::apply_part;
+use super::{BasketEvent, Failure, Intent};
+use crate::journal::snapshot::packed;
+use crate::{Folded, Sales};
 
 /// A younger basket is still being processed by its request.
 const REQUEST_IS_LATE: SignedDuration = SignedDuration::from_secs(10);
@@ -35,27 +35,14 @@ pub struct Basket {
     pub at: Timestamp,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PartStatus {
-    Held,
-    Sold,
-    Released,
-}
-
 #[derive(Clone, Debug, Default)]
 pub struct Baskets {
-    /// Of a day. Shared, because leaders copy their state.
+    /// Shared, because leaders copy their state.
     all: BTreeMap<BasketId, Arc<Basket>>,
     /// In the order of their numbers.
     pub sold: Vec<BasketId>,
     unfinished: BTreeSet<BasketId>,
     pub sold_out: BTreeSet<String>,
-    /// Of a show or a day.
-    pub parts: BTreeMap<(BasketId, ReservationId), PartStatus>,
-    held: BTreeSet<ReservationId>,
-    /// Of a book.
-    pub cards: BTreeMap<GiftCodeId, Tender>,
-    pub(crate) gifts: crate::gift_orders::GiftOrders,
 }
 
 impl Basket {
@@ -83,111 +70,42 @@ impl Baskets {
         self.unfinished.iter().filter_map(|id| self.get(*id))
     }
 
-    /// The basket that sold a reservation of this journal.
-    pub fn seller_of(&self, reservation: ReservationId) -> Option<BasketId> {
-        let mut sold = self.parts.iter().filter(|(_, status)| **status == PartStatus::Sold);
-        sold.find_map(|((basket, part), _)| (*part == reservation).then_some(*basket))
-    }
-
-    pub(crate) fn holds_any(&self) -> bool {
-        !self.held.is_empty()
-    }
-
-    fn changed(&mut self, id: BasketId) -> Result<&mut Basket, String> {
+    fn changed(&mut self, id: BasketId) -> Folded<&mut Basket> {
         self.all.get_mut(&id).map(Arc::make_mut).ok_or_else(|| format!("there is no basket {id}"))
     }
-}
 
-impl Show {
-    pub fn baskets(&self) -> &Baskets {
-        &self.baskets
-    }
-
-    /// Whether the reservation waits for the decision on a basket.
-    pub fn is_in_basket(&self, reservation: &Reservation) -> bool {
-        self.baskets.held.contains(&ReservationId::within(self.id(), reservation.own))
-    }
-
-    /// After any event about a reservation, because several of them set its deadline.
-    pub(crate) fn suspend_deadline(&mut self, slot: Slot) {
-        if self.is_in_basket(&self.reservations[slot]) {
-            self.deadlines.remove(&(self.reservations[slot].expires_at, slot));
-        }
-    }
-
-    pub(crate) fn apply_basket(&mut self, event: &BasketEvent, at: Timestamp) -> Result<(), String> {
-        let baskets = &mut self.baskets;
+    /// Passes the events about parts on to the sales of the day.
+    pub(crate) fn apply(&mut self, event: &BasketEvent, at: Timestamp, sales: &mut Sales) -> Folded {
         match *event {
             BasketEvent::Begun(ref intent) => {
                 let (id, intent) = (intent.id, Some(intent.clone()));
                 let begun =
                     Basket { intent, status: Status::Begun, is_finished: false, ..Basket::refused(id, at) };
-                baskets.all.insert(id, begun.into());
-                baskets.unfinished.insert(id);
+                self.all.insert(id, begun.into());
+                self.unfinished.insert(id);
             }
             BasketEvent::Committed { basket } => {
-                baskets.sold.push(basket);
-                let (number, sold) = (baskets.sold.len(), baskets.changed(basket)?);
+                self.sold.push(basket);
+                let (number, sold) = (self.sold.len(), self.changed(basket)?);
                 (sold.status, sold.number) = (Status::Committed, Some(number));
             }
             BasketEvent::Aborted { basket, ref failure } => {
-                baskets.all.entry(basket).or_insert_with(|| Basket::refused(basket, at).into());
-                let aborted = baskets.changed(basket)?;
+                self.all.entry(basket).or_insert_with(|| Basket::refused(basket, at).into());
+                let aborted = self.changed(basket)?;
                 (aborted.status, aborted.failure) = (Status::Aborted, failure.clone());
             }
             BasketEvent::Finished { basket } => {
-                baskets.changed(basket)?.is_finished = true;
-                baskets.unfinished.remove(&basket);
+                self.changed(basket)?.is_finished = true;
+                self.unfinished.remove(&basket);
             }
             BasketEvent::ItemMarked { ref code, sold_out } => {
-                baskets.sold_out.remove(code);
-                baskets.sold_out.extend(sold_out.then(|| code.clone()));
+                self.sold_out.remove(code);
+                self.sold_out.extend(sold_out.then(|| code.clone()));
             }
-            BasketEvent::Held { basket, reservation } => {
-                baskets.parts.insert((basket, reservation), PartStatus::Held);
-                baskets.held.insert(reservation);
-                self.suspend_deadline(self.slot(reservation)?);
-            }
-            BasketEvent::Sold { basket, reservation } => {
-                baskets.parts.insert((basket, reservation), PartStatus::Sold);
-                baskets.held.remove(&reservation);
-            }
-            BasketEvent::Released { basket, reservation } => {
-                if baskets.parts.insert((basket, reservation), PartStatus::Released) == Some(PartStatus::Held)
-                {
-                    baskets.held.remove(&reservation);
-                    let slot = self.slot(reservation)?;
-                    self.deadlines.insert((self.reservations[slot].expires_at, slot));
-                }
-            }
-            BasketEvent::CashRounded { payment, coin, carry } => {
-                let paid = self.payments.get_mut(&payment).ok_or("an unknown payment")?;
-                paid.write(|details| (details.coin, details.carry) = (coin, carry));
-            }
-            BasketEvent::Gift(ref event) => self.apply_gift(event)?,
-            BasketEvent::CardPaid { card, tender } => {
-                baskets.cards.insert(card, tender);
-            }
+            _ => apply_part(sales, event)?,
         }
         Ok(())
     }
 }
 
-impl Pack for Arc<Basket> {
-    fn pack(&self, writer: &mut Writer) {
-        Basket::pack(self, writer);
-    }
-
-    fn unpack(reader: &mut Reader<'_>) -> Option<Self> {
-        Basket::unpack(reader).map(Self::new)
-    }
-}
-
-packed!(struct Baskets { all, sold, unfinished, sold_out, parts, held, cards, gifts });
-packed!(
-    enum PartStatus {
-        Held,
-        Sold,
-        Released,
-    }
-);
+packed!(struct Baskets { all, sold, unfinished, sold_out });

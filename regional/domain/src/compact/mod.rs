@@ -1,4 +1,4 @@
-//! Containers and times that keep the state of a show small. They know no rule of selling.
+//! Containers and times that keep the state of a journal small. They know no rule of selling.
 
 mod index;
 mod moment;

@@ -6,7 +6,7 @@ use std::num::NonZeroI64;
 
 use jiff::Timestamp;
 
-use crate::snapshot::packed;
+use crate::journal::snapshot::packed;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Moment(NonZeroI64);

@@ -1,27 +1,27 @@
-//! A list of a show's values (reservations, payments, refunds) in the order of their creation, indexed by id.
+//! A list of a journal's values (reservations, payments, refunds) in the order of their creation, indexed by id.
 //!
 //! Invariant: values are never removed, so a slot refers to the same value for ever. A slot takes four bytes,
-//! an id 26. The list stores only the part of each id that differs within the show; a lookup returns the
+//! an id 26. The list stores only the part of each id that differs within the journal; a lookup returns the
 //! value with its complete id ([`WithId`]).
 
 use std::fmt;
 use std::num::NonZeroU32;
 use std::ops;
 
-use types::{ShowBound, ShowId};
+use types::{JournalBound, JournalId};
 
 use super::index::{Index, hash};
-use crate::snapshot::{Pack, Reader, Writer, packed};
+use crate::journal::snapshot::{Pack, Reader, Writer, packed};
 
 /// A value with an id.
 pub trait Named {
-    type Id: ShowBound;
+    type Id: JournalBound;
 
-    /// The part of the id that differs within the show.
+    /// The part of the id that differs within the journal.
     fn own(&self) -> [u8; 10];
 }
 
-/// A reference to a value of a show, with its complete id.
+/// A reference to a value of a journal, with its complete id.
 pub struct WithId<'a, V: Named> {
     pub id: V::Id,
     value: &'a V,
@@ -44,16 +44,16 @@ impl<V: Named> ops::Deref for WithId<'_, V> {
 }
 
 impl<'a, V: Named> WithId<'a, V> {
-    pub fn within(show: ShowId, value: &'a V) -> Self {
-        Self { id: V::Id::within(show, value.own()), value }
+    pub fn within(journal: impl Into<JournalId>, value: &'a V) -> Self {
+        Self { id: V::Id::within(journal, value.own()), value }
     }
 
-    /// Returns the reference with the lifetime of the show's borrow.
+    /// Returns the reference with the lifetime of the journal's borrow.
     pub fn value(self) -> &'a V {
         self.value
     }
 
-    /// Clones the value, for use after the show's borrow has ended.
+    /// Clones the value, for use after the journal's borrow has ended.
     pub fn to_owned(self) -> Owned<V>
     where
         V: Clone,
@@ -63,7 +63,7 @@ impl<'a, V: Named> WithId<'a, V> {
 }
 
 /// A copy of a value, with its complete id.
-#[derive(Clone)]
+#[derive(Clone, Debug)]
 pub struct Owned<V: Named> {
     pub id: V::Id,
     value: V,
@@ -108,7 +108,7 @@ impl Slot {
 
 #[derive(Clone)]
 pub struct Slab<V> {
-    show: ShowId,
+    journal: JournalId,
     values: Vec<V>,
     by_own: Index<Slot>,
 }
@@ -121,8 +121,8 @@ impl<V: fmt::Debug> fmt::Debug for Slab<V> {
 }
 
 impl<V: Named> Slab<V> {
-    pub(crate) fn of(show: ShowId) -> Self {
-        Self { show, values: Vec::new(), by_own: Index::default() }
+    pub(crate) fn of(journal: JournalId) -> Self {
+        Self { journal, values: Vec::new(), by_own: Index::default() }
     }
 
     pub fn len(&self) -> usize {
@@ -135,7 +135,7 @@ impl<V: Named> Slab<V> {
 
     /// In the order of their creation.
     pub fn values(&self) -> impl DoubleEndedIterator<Item = WithId<'_, V>> + Clone {
-        self.values.iter().map(|value| WithId::within(self.show, value))
+        self.values.iter().map(|value| WithId::within(self.journal, value))
     }
 
     pub fn keys(&self) -> impl Iterator<Item = V::Id> {
@@ -147,7 +147,7 @@ impl<V: Named> Slab<V> {
     }
 
     pub fn at(&self, slot: Slot) -> WithId<'_, V> {
-        WithId::within(self.show, &self[slot])
+        WithId::within(self.journal, &self[slot])
     }
 
     pub fn contains_key(&self, id: &V::Id) -> bool {
@@ -159,7 +159,7 @@ impl<V: Named> Slab<V> {
     }
 
     pub fn slot(&self, id: &V::Id) -> Option<Slot> {
-        let own = Some(id.own()).filter(|_| id.show() == self.show)?;
+        let own = Some(id.own()).filter(|_| id.journal() == self.journal)?;
         self.by_own.find(hash(own), |slot| self[slot].own() == own)
     }
 
@@ -214,15 +214,15 @@ packed!(struct Slot(_));
 
 impl<V: Named + Pack> Pack for Slab<V> {
     fn pack(&self, writer: &mut Writer) {
-        self.show.pack(writer);
+        self.journal.pack(writer);
         self.values.pack(writer);
     }
 
     fn unpack(reader: &mut Reader<'_>) -> Option<Self> {
-        let (show, values) = <(ShowId, Vec<V>)>::unpack(reader)?;
+        let (journal, values) = <(JournalId, Vec<V>)>::unpack(reader)?;
         let mut by_own = Index::with_capacity(values.len());
         let hash_of = |slot: Slot| hash(values[slot.at()].own());
         (0..values.len()).map(Slot::new).for_each(|slot| by_own.insert(hash_of(slot), slot, hash_of));
-        Some(Self { show, values, by_own })
+        Some(Self { journal, values, by_own })
     }
 }

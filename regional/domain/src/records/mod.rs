@@ -5,27 +5,26 @@
 
 mod store;
 
-use std::borrow::Borrow;
 use std::collections::VecDeque;
 
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
-use types::ShowId;
+use types::RecordsId;
 
-pub use self::store::{AuditNote, MAX_BYTES, MAX_RECORDS, Record, Store, StoreId};
-use crate::snapshot::packed;
-use crate::{Command, CommandRecord, Decision, Event, Obstacle, Refusal};
+use crate::journal::snapshot::packed;
+use crate::work::Job;
+use crate::{Aggregate, Command, CommandRecord, Context, Event, Folded, Head, Obstacle, Refusal, Verdict};
+
+pub use store::{AuditNote, MAX_BYTES, MAX_RECORDS, Record, Store, StoreId};
 
 /// The number of latest stores whose repetitions are recognised. A sender repeats a store for some seconds.
 pub const REMEMBERED: usize = 256;
 
-/// The state of a journal of records up to entry `seq`.
+/// The state of a journal of records.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Records {
-    pub id: ShowId,
-    pub seq: u64,
-    /// The time of the last entry. Later entries never have an earlier time.
-    pub last_at: Timestamp,
+    pub id: RecordsId,
+    pub head: Head,
     /// The number of stores so far.
     pub revision: u64,
     /// The stores that made the latest revisions, the newest first.
@@ -44,55 +43,9 @@ pub enum StoreOutcome {
 }
 
 impl Records {
-    /// Folds one journal entry. `None` is the state before the journal's opening.
-    pub fn fold(state: Option<Self>, seq: u64, groups: &[CommandRecord]) -> Result<Option<Self>, String> {
-        let mut state = state;
-        for group in groups {
-            match (&mut state, group.events.as_slice()) {
-                (Some(state), _) => state.apply_group(seq, group)?,
-                (None, [Event::Led { .. }]) => {}
-                (None, &[Event::RecordsOpened { journal: id }]) => {
-                    state = Some(Self { id, seq, last_at: group.at, revision: 0, latest: VecDeque::new() });
-                }
-                (None, _) => return Err(format!("entry {seq}: an event before the journal's opening")),
-            }
-        }
-        Ok(state)
-    }
-
-    pub fn apply<G: Borrow<CommandRecord>>(&mut self, seq: u64, groups: &[G]) -> Result<(), String> {
-        groups.iter().try_for_each(|group| self.apply_group(seq, group.borrow()))
-    }
-
-    pub(crate) fn apply_group(&mut self, seq: u64, group: &CommandRecord) -> Result<(), String> {
-        for event in &group.events {
-            match event {
-                Event::Led { .. } => {}
-                Event::Stored(store) if store.after == self.revision => {
-                    self.revision += 1;
-                    self.latest.truncate(REMEMBERED - 1);
-                    self.latest.push_front(store.id);
-                }
-                Event::Stored(store) => {
-                    return Err(format!("entry {seq}: a store after {} at {}", store.after, self.revision));
-                }
-                _ => return Err(format!("entry {seq}: not an event of an open journal of records")),
-            }
-        }
-        (self.seq, self.last_at) = (seq, self.last_at.max(group.at));
-        Ok(())
-    }
-
-    /// A repetition and a conflict are both [`Decision::Already`]; [`Self::outcome`] tells which.
-    pub(crate) fn decide(&self, command: &Command) -> Decision {
-        let Command::Store(store) = command else {
-            return Decision::Refuse(Refusal::WrongState(Obstacle::NotAShow));
-        };
-        match store.check() {
-            Err(_) => Decision::Refuse(Refusal::WrongState(Obstacle::RecordsTooLarge)),
-            Ok(()) if store.after == self.revision => Decision::Do(vec![Event::Stored(store.clone())]),
-            Ok(()) => Decision::Already,
-        }
+    pub(crate) fn dispatch(&self, command: &Command, cx: Context) -> Verdict {
+        let Command::Store(store) = command else { return Err(Refusal::WrongState(Obstacle::NotAShow)) };
+        self.decide(store, cx)
     }
 
     /// The outcome of the store `id` after revision `after`, in a state that includes its decision.
@@ -108,4 +61,55 @@ impl Records {
     }
 }
 
-packed!(struct Records { id, seq, last_at, revision, latest });
+impl Aggregate for Records {
+    type Id = RecordsId;
+    type Command = Store;
+
+    fn open(first: &Event, at: Timestamp) -> Option<Self> {
+        let Event::RecordsOpened { journal: id } = *first else { return None };
+        Some(Self { id, head: Head::new(at), revision: 0, latest: VecDeque::new() })
+    }
+
+    fn id(&self) -> RecordsId {
+        self.id
+    }
+
+    fn head(&self) -> &Head {
+        &self.head
+    }
+
+    fn head_mut(&mut self) -> &mut Head {
+        &mut self.head
+    }
+
+    fn decide(&self, command: &Store, _: Context) -> Verdict {
+        command.check().map_err(|_| Refusal::WrongState(Obstacle::RecordsTooLarge))?;
+        // Neither a repetition nor a conflict has an event; `outcome` tells them apart.
+        Ok(Vec::from_iter((command.after == self.revision).then(|| Event::Stored(command.clone().into()))))
+    }
+
+    fn apply_events(&mut self, _: u32, record: &CommandRecord) -> Folded {
+        for event in &record.events {
+            match event {
+                Event::Led { .. } => {}
+                Event::RecordsOpened { .. } if self.head.is_opening(event, record) => {}
+                Event::Stored(store) if store.after == self.revision => {
+                    self.revision += 1;
+                    self.latest.truncate(REMEMBERED - 1);
+                    self.latest.push_front(store.id);
+                }
+                Event::Stored(store) => {
+                    return Err(format!("a store after {} at {}", store.after, self.revision));
+                }
+                _ => return Err("not an event of an open journal of records".into()),
+            }
+        }
+        Ok(())
+    }
+
+    fn pending(&self) -> impl Iterator<Item = (Timestamp, Job)> {
+        std::iter::empty()
+    }
+}
+
+packed!(struct Records { id, head, revision, latest });

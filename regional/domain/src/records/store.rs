@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use types::{RegionName, UserId};
 
-use crate::snapshot::packed;
+use crate::journal::snapshot::packed;
 
 /// The most records in one store, and the most audit notes.
 pub const MAX_RECORDS: usize = 1_000;
@@ -25,7 +25,7 @@ pub struct Record {
 
 /// Random. A repetition of a store has the same id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct StoreId(#[serde(with = "crate::event::hex16")] pub [u8; 16]);
+pub struct StoreId(#[serde(with = "crate::journal::event::hex16")] pub [u8; 16]);
 
 /// A line of the audit log, without its id and its time, which follow from the entry.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

@@ -1,0 +1,18 @@
+//! What all kinds of journal share: the stored events, commands and decisions, idempotency, and snapshots.
+
+mod aggregate;
+mod command;
+pub(crate) mod event;
+mod facts;
+mod keys;
+mod reading;
+pub(crate) mod snapshot;
+mod state;
+
+pub use aggregate::{Aggregate, Folded, Head};
+pub use command::{Command, CommandRequest, Context, Decision, Verdict};
+pub(crate) use event::is_default;
+pub use event::{CommandRecord, Event, FORMAT, Key, decode, encode};
+pub(crate) use facts::MoneyMoved;
+pub use facts::{CashFlow, CommandFacts, EventFacts, Touch};
+pub use state::JournalState;

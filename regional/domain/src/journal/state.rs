@@ -1,0 +1,181 @@
+//! The state of a journal of any kind, for code that leads, folds or checks journals.
+
+use jiff::Timestamp;
+use types::{CinemaId, JournalId, ReservationId, UserId};
+
+use crate::baskets::{Appraisal, PartGoods};
+use crate::journal::snapshot::{from_bytes, packed, to_bytes};
+use crate::movements::Movement;
+use crate::records::Records;
+use crate::sales::pricing::Discount;
+use crate::work::Job;
+use crate::{
+    Aggregate, Command, CommandRecord, Context, Day, Event, Folded, GiftBook, Head, Obstacle, Refusal, Sales,
+    Show, Verdict,
+};
+
+#[derive(Clone, Debug)]
+pub enum JournalState {
+    Show(Box<Show>),
+    Day(Box<Day>),
+    Book(Box<GiftBook>),
+    Records(Records),
+}
+
+macro_rules! any_kind {
+    ($journal:expr, $state:ident => $body:expr) => {
+        match $journal {
+            Self::Show($state) => $body,
+            Self::Day($state) => $body,
+            Self::Book($state) => $body,
+            Self::Records($state) => $body,
+        }
+    };
+}
+
+impl From<Show> for JournalState {
+    fn from(show: Show) -> Self {
+        Self::Show(Box::new(show))
+    }
+}
+
+impl From<Day> for JournalState {
+    fn from(day: Day) -> Self {
+        Self::Day(Box::new(day))
+    }
+}
+
+impl Aggregate for JournalState {
+    type Id = JournalId;
+    type Command = Command;
+
+    fn open(first: &Event, at: Timestamp) -> Option<Self> {
+        Show::open(first, at)
+            .map(Self::from)
+            .or_else(|| Day::open(first, at).map(Self::from))
+            .or_else(|| GiftBook::open(first, at).map(|book| Self::Book(book.into())))
+            .or_else(|| Records::open(first, at).map(Self::Records))
+    }
+
+    fn id(&self) -> JournalId {
+        any_kind!(self, state => state.id().into())
+    }
+
+    fn head(&self) -> &Head {
+        any_kind!(self, state => &state.head)
+    }
+
+    fn head_mut(&mut self) -> &mut Head {
+        any_kind!(self, state => &mut state.head)
+    }
+
+    fn decide(&self, command: &Command, cx: Context) -> Verdict {
+        any_kind!(self, state => state.dispatch(command, cx))
+    }
+
+    fn apply_events(&mut self, seq: u32, record: &CommandRecord) -> Folded {
+        any_kind!(self, state => state.apply_events(seq, record))
+    }
+
+    fn pending(&self) -> impl Iterator<Item = (Timestamp, Job)> {
+        any_kind!(self, state => Vec::from_iter(state.pending())).into_iter()
+    }
+}
+
+impl JournalState {
+    pub fn seq(&self) -> u64 {
+        self.head().seq
+    }
+
+    pub fn last_at(&self) -> Timestamp {
+        self.head().last_at
+    }
+
+    /// The events that need no command, because their time has come. The leader appends them before it decides.
+    pub fn due(&self, now: Timestamp) -> Vec<Event> {
+        self.sales().map_or_else(Vec::new, |sales| sales.due(now))
+    }
+
+    /// The record that must come next, in the same entry as the last one. See [`crate::waiting`].
+    pub fn next_offer(&self, now: Timestamp) -> Option<CommandRecord> {
+        crate::waiting::next_offer(self.as_show()?, now)
+    }
+
+    pub fn next_deadline(&self) -> Option<Timestamp> {
+        self.sales()?.next_deadline()
+    }
+
+    /// `None` if the journal sells nothing.
+    pub fn sales(&self) -> Option<&Sales> {
+        match self {
+            Self::Show(show) => Some(&show.sales),
+            Self::Day(day) => Some(&day.sales),
+            Self::Book(_) | Self::Records(_) => None,
+        }
+    }
+
+    /// `None` for records.
+    pub fn cinema(&self) -> Option<CinemaId> {
+        self.sales().map(|sales| sales.heading.cinema).or_else(|| Some(self.as_book()?.cinema))
+    }
+
+    /// The movements of money in the entries after `after`, oldest first.
+    pub fn movements(&self, after: u64) -> Vec<Movement> {
+        let of_orders = self.sales().into_iter().flat_map(|sales| sales.movements(after));
+        of_orders.chain(self.as_book().into_iter().flat_map(|book| book.movements(after))).collect()
+    }
+
+    /// See [`Show::appraise`].
+    pub fn appraise(
+        &self,
+        id: ReservationId,
+        goods: &PartGoods,
+        discounts: &[Discount],
+        by: Option<UserId>,
+        now: Timestamp,
+    ) -> Result<(Appraisal, Vec<Event>), Refusal> {
+        match self {
+            Self::Show(show) => show.appraise(id, goods, discounts, by, now),
+            Self::Day(day) => day.appraise(id, goods, discounts, by, now),
+            Self::Book(_) | Self::Records(_) => Err(Refusal::WrongState(Obstacle::NotAShow)),
+        }
+    }
+
+    pub fn as_show(&self) -> Option<&Show> {
+        if let Self::Show(show) = self { Some(show) } else { None }
+    }
+
+    pub fn as_day(&self) -> Option<&Day> {
+        if let Self::Day(day) = self { Some(day) } else { None }
+    }
+
+    pub fn as_book(&self) -> Option<&GiftBook> {
+        if let Self::Book(book) = self { Some(book) } else { None }
+    }
+
+    pub fn as_records(&self) -> Option<&Records> {
+        if let Self::Records(records) = self { Some(records) } else { None }
+    }
+
+    pub fn into_show(self) -> Option<Show> {
+        if let Self::Show(show) = self { Some(*show) } else { None }
+    }
+
+    pub fn to_snapshot(&self) -> Vec<u8> {
+        to_bytes(self)
+    }
+
+    /// `None` if the bytes are incomplete or malformed. Other damage is not detected: the caller needs a checksum.
+    pub fn from_snapshot(bytes: &[u8]) -> Option<Self> {
+        from_bytes(bytes)
+    }
+}
+
+packed!(
+    enum JournalState {
+        Show(state),
+        Day(state),
+        Book(state),
+        Records(state),
+    }
+);
