@@ -1,6 +1,6 @@
-//! Compares the journals of the shows that this region owns with the other regions' replicas, many at once and without
+//! Compares the journals that this region owns with the other regions' replicas, many at once and without
 //! leading them. So missing entries are found however long a region was down, and whichever processes restarted
-//! meanwhile. Shows with missing entries are then led in the background, which replicates them; the other region
+//! meanwhile. Journals with missing entries are then led in the background, which replicates them; the other region
 //! learns how many entries it lacks from the comparison ([`crate::session::caught_up`]).
 //!
 //! Invariant: this module copies nothing. Only a leader's Append brings a journal up to date.
@@ -12,7 +12,7 @@ use std::time::Duration;
 use anyhow::Context;
 use common::tasks::Task;
 use common::tls::{Tls, endpoint, names};
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use raft::client::{RegionState, RegistryView};
 use tokio::sync::mpsc;
 use tokio::time::{Instant, timeout};
@@ -20,8 +20,8 @@ use tokio_stream::wrappers::ReceiverStream;
 use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 
-use crate::journal::{End, Journal};
-use crate::leaders::ShowLeaders;
+use crate::journal::{End, JournalStore};
+use crate::leaders::Leaders;
 use crate::replica_store::comparison::PAGE;
 use crate::replica_store::proto;
 use crate::replica_store::proto::replication_client::ReplicationClient;
@@ -38,7 +38,7 @@ const REPEAT_FACTOR: u32 = 8;
 /// before this task reads its state. Without another comparison it would never report that it has caught up.
 const REFRESH_AFTER: Duration = Duration::from_mins(2);
 const CONNECT: Duration = Duration::from_secs(2);
-/// The longest wait until shows with missing entries are led. A show that cannot be led must not delay the others.
+/// The longest wait until journals with missing entries are led. A journal that cannot be led must not delay the others.
 const LONGEST: Duration = Duration::from_secs(5);
 /// The timeout for each answer of the other region.
 const SILENCE: Duration = Duration::from_secs(10);
@@ -59,9 +59,9 @@ pub type Targets = Arc<dyn Fn() -> Vec<Target> + Send + Sync>;
 pub struct Deps {
     pub region: RegionName,
     pub session: Session,
-    pub journal: Journal,
+    pub store: JournalStore,
     pub view: RegistryView,
-    pub leaders: ShowLeaders,
+    pub leaders: Leaders,
     pub targets: Targets,
     pub tls: Tls,
     pub stop: CancellationToken,
@@ -127,7 +127,7 @@ impl Comparer {
         let targets = (deps.targets)();
         known.retain(|session, _| targets.iter().any(|target| target.session == *session));
         let now = Instant::now();
-        // Waits until the missing entries are replicated, but not for ever: some shows may wait for regions that are
+        // Waits until the missing entries are replicated, but not for ever: some journals may wait for regions that are
         // down.
         if deps.leaders.is_catching_up() && now.duration_since(self.last) < LONGEST {
             return Ok(());
@@ -151,7 +151,7 @@ impl Comparer {
     }
 }
 
-/// Compares the journals of the shows that both regions replicate. Returns how many shows lack entries there.
+/// Compares the journals that both regions replicate. Returns how many journals lack entries there.
 async fn compare(deps: &Deps, target: &Target) -> anyhow::Result<usize> {
     let connector = deps.tls.connector(&names::regional(&target.region));
     let channel = endpoint(&target.url)?.connect_timeout(CONNECT).connect_with_connector(connector).await?;
@@ -166,10 +166,10 @@ async fn compare(deps: &Deps, target: &Target) -> anyhow::Result<usize> {
     for page in shared_with(deps, &target.region).chunks(PAGE) {
         heads.send(proto::Heads { hello: None, heads: held(deps, page).await? }).await?;
         let answer = timeout(SILENCE, answers.message()).await??.context("the stream ended early")?;
-        let shows: Vec<ShowId> =
-            answer.show_ids.iter().filter_map(|id| Some(ShowId(Uuid::from_slice(id).ok()?))).collect();
-        lacking += shows.len();
-        deps.leaders.record_lagging_shows(&target.region, shows);
+        let journals: Vec<JournalId> =
+            answer.show_ids.iter().filter_map(|id| Some(JournalId(Uuid::from_slice(id).ok()?))).collect();
+        lacking += journals.len();
+        deps.leaders.record_lagging_journals(&target.region, journals);
     }
     drop(heads);
     // The end of the stream confirms that the other region has recorded the result.
@@ -180,16 +180,17 @@ async fn compare(deps: &Deps, target: &Target) -> anyhow::Result<usize> {
     Ok(lacking)
 }
 
-/// The shows that this region owns and the other region replicates.
-fn shared_with(deps: &Deps, region: &RegionName) -> Vec<ShowId> {
-    let owned = deps.view.owned_by(&deps.region).into_iter().map(|(show, _)| show);
-    let is_kept = |show: &ShowId| deps.view.show(*show).is_some_and(|r| r.replicas.contains(region));
+/// The journals that this region owns and the other region replicates.
+fn shared_with(deps: &Deps, region: &RegionName) -> Vec<JournalId> {
+    let owned = deps.view.owned_by(&deps.region).into_iter().map(|(journal, _)| journal);
+    let is_kept =
+        |journal: &JournalId| deps.view.journal(*journal).is_some_and(|r| r.replicas.contains(region));
     owned.filter(is_kept).collect()
 }
 
-async fn held(deps: &Deps, shows: &[ShowId]) -> anyhow::Result<Vec<proto::HeldHead>> {
-    let ends = deps.journal.ends(shows).await?.into_iter();
-    Ok(ends.map(|end| End { led: deps.leaders.get_if_led(end.show).is_some(), ..end }.into()).collect())
+async fn held(deps: &Deps, journals: &[JournalId]) -> anyhow::Result<Vec<proto::HeldHead>> {
+    let ends = deps.store.ends(journals).await?.into_iter();
+    Ok(ends.map(|end| End { led: deps.leaders.get_if_led(end.journal).is_some(), ..end }.into()).collect())
 }
 
 #[cfg(test)]

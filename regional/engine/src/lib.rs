@@ -1,7 +1,7 @@
-//! Leads shows: accepts commands, replicates the events that `show` decides by the rules of `replication`, and
+//! Leads journals: accepts commands, replicates the events that `domain` decides by the rules of `replication`, and
 //! publishes committed changes to readers and watchers.
 //!
-//! The path of a command: `leaders` (one task per show) → `show` (pure decide and apply) → `journal` (Postgres,
+//! The path of a command: `leaders` (one task per journal) → `domain` (pure decide and apply) → `journal` (Postgres,
 //! compare-and-set) and `replica_store` (the other regions) → answer, `seat_map` seat map, [`leaders::Projection`].
 //!
 //! Invariant: this crate serves no HTTP and uses no tables except those of the journals, and those that record the state of
@@ -31,7 +31,7 @@ use std::sync::Arc;
 use common::Opaque;
 use common::region::KnownRegions;
 use common::tls::Tls;
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName, ShowId};
 use deadpool_postgres::Pool;
 use raft::client::{RegistryClient, RegistryView};
 use tokio_util::sync::CancellationToken;
@@ -39,8 +39,8 @@ use tonic::transport::server::TcpIncoming;
 
 use compare::Targets;
 use halts::Halts;
-use journal::{Attempts, Journal, Writer};
-use leaders::{LeaderError, Projection, ShowLeaders};
+use journal::{Attempts, JournalStore, Writer};
+use leaders::{LeaderError, Leaders, Projection};
 use metrics::Metrics;
 use replica_store::commits::Commits;
 use replica_store::copies::{Copies, Copy};
@@ -74,7 +74,7 @@ pub struct Deps {
     pub stop: CancellationToken,
 }
 
-/// The shows that one process leads, copies and replicates. Cheap to clone.
+/// The journals that one process leads, copies and replicates. Cheap to clone.
 #[derive(Clone)]
 pub struct Engine(Opaque<Inner>);
 
@@ -90,9 +90,9 @@ pub struct Inner {
     pub caught_up: CaughtUp,
     pub metrics: Metrics,
     pub halts: Halts,
-    pub journal: Journal,
-    pub leaders: ShowLeaders,
-    /// This region's replicas of shows' journals.
+    pub store: JournalStore,
+    pub leaders: Leaders,
+    /// This region's replicas of journals.
     pub replicas: ReplicaStore,
     pub commits: Commits,
     /// Read-only copies of shows that other regions lead.
@@ -111,7 +111,7 @@ impl Deref for Engine {
 }
 
 impl Engine {
-    /// Wires the parts together. The engine leads a show from the first request for it; it exchanges journals with
+    /// Wires the parts together. The engine leads a journal from the first request for it; it exchanges journals with
     /// other regions only after [`Self::join`].
     pub fn start(deps: Deps) -> Self {
         let Deps {
@@ -130,7 +130,7 @@ impl Engine {
             stop,
         } = deps;
         let halts = Halts::new(metrics.sales_halted.clone());
-        let journal = Journal::new(pool.clone()).with_metrics(metrics.clone());
+        let store = JournalStore::new(pool.clone()).with_metrics(metrics.clone());
         let peers =
             Peers::new(&region, session.clone(), endpoints, tls.clone(), metrics.clone(), stop.clone());
         let standings = Membership {
@@ -148,12 +148,12 @@ impl Engine {
             wanted: Default::default(),
             commits: commits.clone(),
         });
-        let leaders = ShowLeaders::new(leaders::Deps {
+        let leaders = Leaders::new(leaders::Deps {
             region: region.clone(),
             session: session.clone(),
-            journal: journal.clone(),
+            store: store.clone(),
             writer: Writer::start(pool.clone(), metrics.clone()),
-            store: replicas.clone(),
+            replicas: replicas.clone(),
             peers,
             registry: registry.clone(),
             view: view.clone(),
@@ -165,7 +165,7 @@ impl Engine {
         });
         let copies = Copies::new(replica_store::copies::Deps {
             region: region.clone(),
-            journal: journal.clone(),
+            store: store.clone(),
             view: view.clone(),
             commits: commits.clone(),
             metrics: metrics.clone(),
@@ -185,7 +185,7 @@ impl Engine {
             caught_up,
             metrics,
             halts,
-            journal,
+            store,
             leaders,
             replicas,
             commits,
@@ -195,7 +195,7 @@ impl Engine {
     }
 
     /// Takes part in replication until the process stops: stores the entries that other regions send to `incoming`,
-    /// leads the shows that the registry assigns to this region, and compares journals with the `targets`.
+    /// leads the journals that the registry assigns to this region, and compares journals with the `targets`.
     /// `handler` executes the calls that other processes forward.
     pub fn join(
         &self,
@@ -215,7 +215,7 @@ impl Engine {
     pub async fn seat_map(&self, show: ShowId) -> Result<Arc<LiveSeatMap>, LeaderError> {
         match self.leaders.seat_map(show) {
             Some(seat_map) => Ok(seat_map),
-            None => Ok(self.leaders.get(show).await?.seat_map),
+            None => Ok(self.leaders.get(show).await?.seat_map().clone()),
         }
     }
 
@@ -236,17 +236,18 @@ impl Engine {
         self.session.is_first(&self.view, &self.region)
     }
 
-    /// Whether this region owns the show, by the local copy of the registry. Having the show's journal proves
+    /// Whether this region owns the journal, by the local copy of the registry. Having the journal proves
     /// nothing: every replica has it.
-    pub fn owns(&self, show: ShowId) -> bool {
-        match self.view.show(show) {
+    pub fn owns(&self, journal: impl Into<JournalId>) -> bool {
+        let journal = journal.into();
+        match self.view.journal(journal) {
             Some(record) => record.owner == self.region,
-            None => show.is_home(&self.region),
+            None => journal.is_home(&self.region),
         }
     }
 }
 
-/// Stops leading all shows when the session ends: the registry may have assigned them to other processes.
+/// Stops leading all journals when the session ends: the registry may have assigned them to other processes.
 async fn follow_session(engine: Engine) {
     let mut session = engine.session.clone();
     loop {

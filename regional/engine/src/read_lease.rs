@@ -1,4 +1,4 @@
-//! The read lease: proof that no other process replaced this leader unnoticed. A majority of the show's regions
+//! The read lease: proof that no other process replaced this leader unnoticed. A majority of the journal's regions
 //! answered a request of this leader; the lease counts from when the request was sent (R12).
 //!
 //! Invariant: a leader sends a negative answer (not found, refused) from its state in memory only with such a

@@ -54,7 +54,7 @@ pub async fn admit(
 pub async fn until_lost(registry: &RegistryClient, engine: &Engine) -> Lost {
     let guard = engine.replicas.guard();
     let lost = guard.until_lost().await;
-    // The shows led here were decided on entries that the store has lost.
+    // The journals led here were decided on entries that the store has lost.
     engine.leaders.stop_leading();
     loop {
         match registry.report_lost_store(&engine.region, guard.incarnation()).await {
@@ -110,7 +110,7 @@ pub fn compare(engine: &Engine, targets: compare::Targets) {
     tokio::spawn(compare::run(compare::Deps {
         region: engine.region.clone(),
         session: engine.session.clone(),
-        journal: engine.journal.clone(),
+        store: engine.store.clone(),
         view: engine.view.clone(),
         leaders: engine.leaders.clone(),
         targets,

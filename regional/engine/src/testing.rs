@@ -9,13 +9,16 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use common::tls::Tls;
-use common::{RegionName, ReservationId, ShowId, UserId};
+use common::{JournalId, RegionName, ReservationId, ShowId, UserId};
 use domain::testing::facts;
-use domain::{Command, CommandRecord, CommandRequest, Created, Event, Key, Reserve, SeatSelection, SeatType};
+use domain::{
+    Aggregate, CommandRecord, CommandRequest, Created, Event, JournalState, Key, Reserve, SeatSelection,
+    SeatType, ShowCommand,
+};
 use jiff::{SignedDuration, Timestamp};
 use migrations::Schema;
 use migrations::testing::TestPostgres;
-use raft::client::{RegistryClient, ShowRecord};
+use raft::client::{JournalRecord, RegistryClient};
 use tokio_util::sync::CancellationToken;
 
 use crate::leaders::Projection;
@@ -59,9 +62,18 @@ pub struct NoProjection;
 
 #[async_trait::async_trait]
 impl Projection for NoProjection {
-    fn committed(&self, _: ShowId, _: u64, _: &[Arc<CommandRecord>]) {}
+    fn led(&self, _: &JournalState, _: &[Arc<CommandRecord>]) {}
 
-    async fn starts(&self, _: &[ShowId]) -> anyhow::Result<HashMap<ShowId, Timestamp>> {
+    fn apply(
+        &self,
+        state: &mut JournalState,
+        seq: u64,
+        records: &[Arc<CommandRecord>],
+    ) -> Result<(), String> {
+        state.apply(seq, records)
+    }
+
+    async fn starts(&self, _: &[JournalId]) -> anyhow::Result<HashMap<JournalId, Timestamp>> {
         Ok(HashMap::new())
     }
 }
@@ -103,10 +115,16 @@ pub async fn database(own_server: bool) -> (TestPostgres, String) {
     (server, url)
 }
 
-pub fn owned_by(engine: &Engine, show: ShowId, owner: &str, epoch: u64) {
+pub fn owned_by(engine: &Engine, journal: impl Into<JournalId>, owner: &str, epoch: u64) {
     let replicas = vec![region("eu")];
-    let record =
-        ShowRecord { id: show, home: region("eu"), owner: region(owner), epoch, replicas, prior: Vec::new() };
+    let record = JournalRecord {
+        id: journal.into(),
+        home: region("eu"),
+        owner: region(owner),
+        epoch,
+        replicas,
+        prior: Vec::new(),
+    };
     engine.view.note(record);
 }
 
@@ -140,11 +158,11 @@ fn new_show_with(change: impl FnOnce(&mut Created)) -> (ShowId, CommandRecord) {
     change(&mut facts);
     let id = facts.show;
     let events = vec![Event::Created(Box::new(facts))];
-    (id, CommandRecord { at: now, by: None, key: None, trace: None, from: None, events })
+    (id, CommandRecord::new(now, events))
 }
 
-pub fn reserve_seat(show: ShowId, seat: &str, key: Option<[u8; 16]>) -> CommandRequest {
-    let command = Command::Reserve(Reserve {
+pub fn reserve_seat(show: ShowId, seat: &str, key: Option<[u8; 16]>) -> CommandRequest<ShowCommand> {
+    let command = ShowCommand::Reserve(Reserve {
         id: ReservationId::new(show, common::clock::now(), rand::random()),
         reference: "R".into(),
         customer: Some(UserId::new()),

@@ -1,24 +1,24 @@
 //! Property tests of damaged journals: for any damage by a disk, a bad restore or a manual edit, the reader reports
-//! the show and the entry. It never panics and never returns a state built from damaged entries.
+//! the journal and the entry. It never panics and never returns a state built from damaged entries.
 //!
 //! `FUZZ_CASES` sets the number of cases (`make test-long`); a failure is shrunk and printed with its seed.
 //! `regional/fuzz` runs the same checks with libFuzzer, which needs a nightly compiler.
 
-use common::ShowId;
+use common::JournalId;
 use domain::testing::FORMAT_1;
-use domain::{FORMAT, Show};
+use domain::{Aggregate, FORMAT, Show};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngAlgorithm, TestCaseError, TestRng, TestRunner};
 use replication::Ballot;
 
 use super::*;
 
-fn id() -> ShowId {
+fn id() -> JournalId {
     "shw_06gvh7euohpghdtdfvoncnid08".parse().unwrap()
 }
 
 /// The sample journal as a store has it, hash-chained, with a new ballot every ten entries.
-fn journal() -> Vec<Stored> {
+fn store() -> Vec<Stored> {
     let mut before = Vec::new();
     (1_u32..)
         .zip(FORMAT_1.lines())
@@ -39,12 +39,12 @@ fn journal() -> Vec<Stored> {
 }
 
 /// Reads the whole journal. Returns the state, or the number of the damaged entry.
-fn read(journal: Vec<Stored>) -> Result<Option<Show>, u64> {
+fn read(store: Vec<Stored>) -> Result<Option<Show>, u64> {
     let (mut state, mut last, mut before) = (None, 0, Vec::new());
-    for stored in journal {
+    for stored in store {
         let entry = stored.read(id(), last, &before).map_err(|error| match error {
-            JournalError::Corrupt { show, seq, why } => {
-                assert!(show == id() && !why.is_empty());
+            JournalError::Corrupt { journal, seq, why } => {
+                assert!(journal == id() && !why.is_empty());
                 seq
             }
             other => panic!("{other}"),
@@ -132,76 +132,76 @@ fn damage() -> impl Strategy<Value = Damage> {
 
 impl Damage {
     /// Damages the journal. Returns the number of the first changed entry, counting from one.
-    fn to(&self, journal: &mut Vec<Stored>) -> u64 {
-        let last = journal.len() - 1;
+    fn to(&self, store: &mut Vec<Stored>) -> u64 {
+        let last = store.len() - 1;
         let at = match self {
             Self::Flip { entry, byte, bit } => {
-                let at = entry.index(journal.len());
-                let events = &mut journal[at].events;
+                let at = entry.index(store.len());
+                let events = &mut store[at].events;
                 let byte = byte.index(events.len());
                 events[byte] ^= 1 << bit;
                 at
             }
             Self::Cut { entry, to } => {
-                let at = entry.index(journal.len());
-                let to = to.index(journal[at].events.len());
-                journal[at].events.truncate(to);
+                let at = entry.index(store.len());
+                let to = to.index(store[at].events.len());
+                store[at].events.truncate(to);
                 at
             }
             Self::Splice { entry, other, at: place } => {
-                let at = entry.index(journal.len());
-                let other = journal[other.index(journal.len())].events.clone();
-                let place = place.index(journal[at].events.len());
+                let at = entry.index(store.len());
+                let other = store[other.index(store.len())].events.clone();
+                let place = place.index(store[at].events.len());
                 let from = place.min(other.len() / 2);
-                journal[at].events.splice(place..place, other[from..].to_vec());
+                store[at].events.splice(place..place, other[from..].to_vec());
                 at
             }
             Self::Noise { entry, bytes } => {
-                let at = entry.index(journal.len());
-                journal[at].events.clone_from(bytes);
+                let at = entry.index(store.len());
+                store[at].events.clone_from(bytes);
                 at
             }
             Self::Format { entry, format } => {
-                let at = entry.index(journal.len());
-                journal[at].format = *format;
+                let at = entry.index(store.len());
+                store[at].format = *format;
                 at
             }
             Self::Seq { entry, seq } => {
-                let at = entry.index(journal.len());
-                journal[at].seq = *seq;
+                let at = entry.index(store.len());
+                store[at].seq = *seq;
                 at
             }
             Self::Ballot { entry, part, number } => {
-                let at = entry.index(journal.len());
-                journal[at].ballot[*part] = *number;
+                let at = entry.index(store.len());
+                store[at].ballot[*part] = *number;
                 at
             }
             Self::Hash { entry, byte } => {
-                let at = entry.index(journal.len());
-                let byte = byte.index(journal[at].hash.len());
-                journal[at].hash[byte] ^= 1;
+                let at = entry.index(store.len());
+                let byte = byte.index(store[at].hash.len());
+                store[at].hash[byte] ^= 1;
                 at
             }
             Self::ShortHash { entry, to } => {
-                let at = entry.index(journal.len());
-                journal[at].hash.truncate(*to);
+                let at = entry.index(store.len());
+                store[at].hash.truncate(*to);
                 at
             }
             Self::Swap { entry } => {
                 let at = entry.index(last);
-                journal.swap(at, at + 1);
+                store.swap(at, at + 1);
                 at
             }
             Self::Drop { entry } => {
                 // Keeps the last entry: only the head can reveal that it is missing, and this test reads no head.
                 let at = entry.index(last);
-                journal.remove(at);
+                store.remove(at);
                 at
             }
             Self::Twice { entry } => {
-                let at = entry.index(journal.len());
-                let again = journal[at].clone();
-                journal.insert(at + 1, again);
+                let at = entry.index(store.len());
+                let again = store[at].clone();
+                store.insert(at + 1, again);
                 at + 1
             }
         };
@@ -222,18 +222,18 @@ fn runner(cases: u32) -> TestRunner {
 
 #[test]
 fn an_intact_journal_is_read() {
-    assert!(read(journal()).unwrap().is_some());
+    assert!(read(store()).unwrap().is_some());
 }
 
 #[test]
 fn a_damaged_entry_is_reported_and_not_applied() {
-    let whole = journal();
+    let whole = store();
     let result = runner(1_000).run(&damage(), |damage| {
-        let mut journal = whole.clone();
-        let at = damage.to(&mut journal);
-        let same = journal.len() == whole.len()
-            && journal.iter().zip(&whole).all(|(a, b)| format!("{a:?}") == format!("{b:?}"));
-        match read(journal) {
+        let mut store = whole.clone();
+        let at = damage.to(&mut store);
+        let same = store.len() == whole.len()
+            && store.iter().zip(&whole).all(|(a, b)| format!("{a:?}") == format!("{b:?}"));
+        match read(store) {
             Err(named) if named == at && !same => Ok(()),
             Ok(_) if same => Ok(()),
             other => Err(TestCaseError::fail(format!("entry {at}: {:?}", other.map(|_| "read")))),
@@ -272,15 +272,15 @@ fn damaged_bytes_with_a_valid_hash_never_panic() {
             let line = line.index(lines.len());
             lines[line] = edited(&lines[line], at, &edit);
         }
-        let mut journal = journal();
-        for (stored, line) in journal.iter_mut().zip(&lines) {
+        let mut store = store();
+        for (stored, line) in store.iter_mut().zip(&lines) {
             stored.events = line.as_bytes().to_vec();
         }
         if let Some(damage) = damage {
-            damage.to(&mut journal);
+            damage.to(&mut store);
         }
         let mut state = None;
-        for (seq, stored) in (1..).zip(journal) {
+        for (seq, stored) in (1..).zip(store) {
             let Ok(groups) = domain::decode(stored.format, &stored.events) else { break };
             // Decoded groups survive a round trip.
             prop_assert_eq!(&domain::decode(FORMAT, &domain::encode(&groups)).unwrap(), &groups);
@@ -293,9 +293,9 @@ fn damaged_bytes_with_a_valid_hash_never_panic() {
             }
             if let Some(show) = &state {
                 // Reading the state must not panic either.
-                let _ = (show.counts(), show.next_deadline());
+                let _ = (show.counts(), show.sales.next_deadline());
                 let _: Vec<i64> =
-                    show.reservations.values().map(|reservation| reservation.total_minor()).collect();
+                    show.sales.reservations.values().map(|reservation| reservation.total_minor()).collect();
             }
         }
         Ok(())

@@ -1,6 +1,6 @@
 //! Entries as Postgres stores them, and as the reader returns them; and their hash chain.
 
-use common::ShowId;
+use common::JournalId;
 use domain::CommandRecord;
 use jiff::Timestamp;
 use replication::Ballot;
@@ -9,7 +9,7 @@ use ring::digest::{Context, SHA256};
 /// A decoded entry, whose hash was checked against the entry before it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Decoded {
-    pub show: ShowId,
+    pub journal: JournalId,
     pub seq: u64,
     pub ballot: Ballot,
     pub at: Timestamp,
@@ -29,12 +29,19 @@ pub struct Stored {
     pub events: Vec<u8>,
 }
 
-/// The hash of an entry: over the hash `before` it, its show, number, ballot, format and events.
-pub fn chain(before: &[u8], show: ShowId, seq: u64, ballot: Ballot, format: i16, events: &[u8]) -> Vec<u8> {
+/// The hash of an entry: over the hash `before` it, its journal, number, ballot, format and events.
+pub fn chain(
+    before: &[u8],
+    journal: JournalId,
+    seq: u64,
+    ballot: Ballot,
+    format: i16,
+    events: &[u8],
+) -> Vec<u8> {
     // On processors without SHA instructions, `ring` is faster than `sha2`, and a replay hashes every entry.
     let mut hash = Context::new(&SHA256);
     hash.update(before);
-    hash.update(show.0.as_bytes());
+    hash.update(journal.0.as_bytes());
     for number in [seq, ballot.epoch, ballot.session, ballot.attempt] {
         hash.update(&number.to_be_bytes());
     }

@@ -4,7 +4,7 @@
 use std::borrow::Borrow;
 
 use bytes::Bytes;
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use domain::CommandRecord;
 use jiff::Timestamp;
 use replication::{Ballot, Kind, Strict};
@@ -15,11 +15,11 @@ use super::entry::chain;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Regional;
 
-/// An entry's content as it is stored. It includes the show, because the hash covers it: an entry cannot be mistaken
-/// for one of another show.
+/// An entry's content as it is stored. It includes the journal, because the hash covers it: an entry cannot be mistaken
+/// for one of another journal.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Payload {
-    pub show: ShowId,
+    pub journal: JournalId,
     /// With microsecond precision, as Postgres stores it.
     pub at: Timestamp,
     pub format: i16,
@@ -28,8 +28,8 @@ pub struct Payload {
 
 impl Payload {
     /// Encodes a batch of groups in the present format.
-    pub fn new<G: Borrow<CommandRecord>>(show: ShowId, at: Timestamp, groups: &[G]) -> Self {
-        Self { show, at, format: domain::FORMAT, events: domain::encode(groups).into() }
+    pub fn new<G: Borrow<CommandRecord>>(journal: JournalId, at: Timestamp, groups: &[G]) -> Self {
+        Self { journal, at, format: domain::FORMAT, events: domain::encode(groups).into() }
     }
 }
 
@@ -64,8 +64,8 @@ impl Kind for Regional {
     type Rules = Strict;
 
     fn chain(before: &Hash, seq: u64, ballot: Ballot, payload: &Payload) -> Hash {
-        let Payload { show, format, events, .. } = payload;
-        let hash = chain(before.as_slice(), *show, seq, ballot, *format, events);
+        let Payload { journal, format, events, .. } = payload;
+        let hash = chain(before.as_slice(), *journal, seq, ballot, *format, events);
         Hash::from_slice(&hash).expect("SHA-256 has 32 bytes")
     }
 

@@ -1,10 +1,10 @@
 //! Reads a page of a journal for another region: one consistent snapshot, limited in bytes.
 
-use common::ShowId;
+use common::JournalId;
 use tokio_postgres::IsolationLevel;
 
 use super::statements::{self, BadRow};
-use super::{Entry, Head, Journal, Mark};
+use super::{Entry, Head, JournalStore, Mark};
 use crate::session::guard::{self, StoreMark};
 
 /// The limits of one page: the size of its entries in bytes, and their number. A page has at least one entry, even a
@@ -23,7 +23,7 @@ SELECT seq, epoch, session, attempt, at, format, hash, events
 
 /// Some entries of a journal, with the head and the store's position.
 pub struct Page {
-    /// `None`: this store has no journal of the show.
+    /// `None`: this store does not have the journal.
     pub head: Option<Head>,
     /// The entry before the page. `None`: this store does not have it.
     pub before: Option<Mark>,
@@ -32,9 +32,9 @@ pub struct Page {
     pub store: StoreMark,
 }
 
-impl Journal {
+impl JournalStore {
     /// The entries after number `after`, as many as fit into one answer.
-    pub async fn page(&self, show: ShowId, after: u64) -> anyhow::Result<Page> {
+    pub async fn page(&self, journal: JournalId, after: u64) -> anyhow::Result<Page> {
         let mut client = self.client().await?;
         let snapshot = client.build_transaction().isolation_level(IsolationLevel::RepeatableRead);
         let snapshot = snapshot.read_only(true).start().await?;
@@ -45,19 +45,19 @@ impl Journal {
             snapshot.prepare_cached(PAGE),
         )?;
         let params: [&(dyn tokio_postgres::types::ToSql + Sync); 4] =
-            [&show.0, &after.cast_signed(), &ENTRIES, &BYTES];
+            [&journal.0, &after.cast_signed(), &ENTRIES, &BYTES];
         let (head, entry, rows) = futures::try_join!(
             snapshot.query_opt(&head, &params[..1]),
             snapshot.query_opt(&entry, &params[..2]),
             snapshot.query(&page, &params),
         )?;
-        let head = head.map(|row| statements::head(&row).ok_or(BadRow(show))).transpose()?;
+        let head = head.map(|row| statements::head(&row).ok_or(BadRow(journal))).transpose()?;
         let before = match after {
             0 => Some(Mark::default()),
-            _ => entry.map(|row| statements::mark(&row).ok_or(BadRow(show))).transpose()?,
+            _ => entry.map(|row| statements::mark(&row).ok_or(BadRow(journal))).transpose()?,
         };
-        let entries: Option<Vec<Entry>> = rows.iter().map(|row| statements::entry(show, row)).collect();
-        let entries = entries.ok_or(BadRow(show))?;
+        let entries: Option<Vec<Entry>> = rows.iter().map(|row| statements::entry(journal, row)).collect();
+        let entries = entries.ok_or(BadRow(journal))?;
         // Nothing was written. The rollback shares a round trip with the next statement.
         drop(snapshot);
         let store = guard::read(&client).await?;

@@ -10,17 +10,17 @@ use std::collections::HashMap;
 use std::time::{Duration, Instant};
 
 use anyhow::Context;
-use common::ShowId;
+use common::JournalId;
 use common::tasks::Task;
-use domain::{JournalState, SNAPSHOT_FORMAT, Show};
+use domain::{Aggregate, JournalState, SNAPSHOT_FORMAT};
 use futures::FutureExt;
 use replication::Ballot;
 use ring::digest::{self, SHA256};
 use tokio::task::spawn_blocking;
 use tokio_postgres::types::ToSql;
 
-use super::store::{ballot, big, number};
-use super::{Journal, JournalError};
+use super::store::{Sizes, ballot, big, number};
+use super::{JournalError, JournalStore};
 use crate::Engine;
 
 /// The least number of entries before the first snapshot, and between two. Fewer are folded in a few milliseconds.
@@ -41,7 +41,7 @@ const PAUSE_FACTOR: u32 = 2;
 /// How long a journal is skipped that is corrupt or too large. Each attempt folds it.
 const SKIPPED_FOR: Duration = Duration::from_secs(3_600);
 
-/// The snapshot of a show, if the journal has its last entry. `$2` is the format, `$3` the latest usable entry.
+/// The snapshot of a journal, if the journal has its last entry. `$2` is the format, `$3` the latest usable entry.
 const READ: &str = "
 SELECT s.seq, s.checksum, s.state, j.epoch, j.session, j.attempt
   FROM snapshots s JOIN show_journal j ON j.show_id = $1 AND j.seq = s.seq AND j.hash = s.hash
@@ -59,7 +59,7 @@ SELECT h.show_id FROM show_head h
    AND h.committed - coalesce(s.seq, 0) >= greatest(m.entries, octet_length(s.state) / $3::bigint)
  ORDER BY h.committed - coalesce(s.seq, 0) DESC LIMIT $5";
 
-/// The lock makes the archiving of the show either come first, or find this row and delete it.
+/// The lock makes the archiving of the journal either come first, or find this row and delete it.
 const WRITE: &str = "
 INSERT INTO snapshots (show_id, seq, hash, format, checksum, state)
 SELECT show_id, seq, hash, $4, $5, $6 FROM show_journal WHERE show_id = $1 AND seq = $2 AND hash = $3 FOR KEY SHARE
@@ -67,35 +67,25 @@ SELECT show_id, seq, hash, $4, $5, $6 FROM show_journal WHERE show_id = $1 AND s
    SET seq = excluded.seq, hash = excluded.hash, format = excluded.format, checksum = excluded.checksum,
        state = excluded.state";
 
-fn min_entries(journal: ShowId) -> u64 {
-    if journal.holds_records() { MIN_ENTRIES_OF_RECORDS } else { MIN_ENTRIES }
-}
-
 /// The checksum of a serialized state.
 pub fn checksum(state: &[u8]) -> Vec<u8> {
     digest::digest(&SHA256, state).as_ref().to_vec()
 }
 
-impl Journal {
-    /// The state of the show's snapshot and the ballot of its last entry, if there is a usable one at or before `upto`.
-    pub async fn snapshot(&self, show: ShowId, upto: u64) -> Result<Option<(Ballot, Show)>, JournalError> {
-        let stored = self.stored_state(show, upto).await?;
-        Ok(stored.and_then(|(ballot, state)| Some((ballot, state.into_show()?))))
-    }
-
-    /// As [`Self::snapshot`], for a journal of any kind.
-    pub(super) async fn stored_state(
+impl JournalStore {
+    /// The state of the journal's snapshot and the ballot of its last entry, if there is a usable one at or before `upto`.
+    pub async fn snapshot(
         &self,
-        show: ShowId,
+        journal: JournalId,
         upto: u64,
     ) -> Result<Option<(Ballot, JournalState)>, JournalError> {
-        if upto < min_entries(show) {
+        if upto < Sizes::of(journal).before_snapshot {
             return Ok(None);
         }
         let row = {
             let client = self.client().await?;
             client
-                .query_opt(&client.prepare_cached(READ).await?, &[&show.0, &SNAPSHOT_FORMAT, &big(upto)])
+                .query_opt(&client.prepare_cached(READ).await?, &[&journal.0, &SNAPSHOT_FORMAT, &big(upto)])
                 .await?
         };
         let Some(row) = row else { return Ok(None) };
@@ -103,21 +93,21 @@ impl Journal {
         let restored = spawn_blocking(move || {
             let state: &[u8] = row.get("state");
             (checksum(state) == row.get::<_, &[u8]>("checksum"))
-                .then(|| JournalState::from_snapshot(show, state))?
+                .then(|| JournalState::from_snapshot(state))?
         });
-        let state = restored.await.ok().flatten().filter(|state| state.id() == show && state.seq() == seq);
+        let state = restored.await.ok().flatten().filter(|state| state.id() == journal && state.seq() == seq);
         self.count_snapshot(if state.is_some() { "used" } else { "damaged" });
         if state.is_none() {
-            tracing::warn!(%show, seq, "deleting a damaged snapshot");
+            tracing::warn!(show = %journal, seq, "deleting a damaged snapshot");
             let delete = "DELETE FROM snapshots WHERE show_id = $1 AND seq = $2";
-            self.client().await?.execute(delete, &[&show.0, &big(seq)]).await?;
+            self.client().await?.execute(delete, &[&journal.0, &big(seq)]).await?;
         }
         Ok(state.map(|state| (last, state)))
     }
 
     /// The journals that need a new snapshot, except the `skipped` ones.
-    pub async fn due_snapshots(&self, skipped: &[ShowId]) -> Result<Vec<ShowId>, JournalError> {
-        let skipped: Vec<uuid::Uuid> = skipped.iter().map(|show| show.0).collect();
+    pub async fn due_snapshots(&self, skipped: &[JournalId]) -> Result<Vec<JournalId>, JournalError> {
+        let skipped: Vec<uuid::Uuid> = skipped.iter().map(|journal| journal.0).collect();
         let params: [&(dyn ToSql + Sync); 6] = [
             &SNAPSHOT_FORMAT,
             &big(MIN_ENTRIES),
@@ -127,25 +117,25 @@ impl Journal {
             &big(MIN_ENTRIES_OF_RECORDS),
         ];
         let rows = self.client().await?.query(DUE, &params).await?;
-        Ok(rows.iter().map(|row| ShowId(row.get(0))).collect())
+        Ok(rows.iter().map(|row| JournalId(row.get(0))).collect())
     }
 
-    /// Stores the state after the last committed entry, in place of the show's present snapshot.
-    pub async fn take_snapshot(&self, show: ShowId) -> anyhow::Result<()> {
-        let seq = self.committed(show).await?.unwrap_or(0);
-        if seq < min_entries(show) {
+    /// Stores the state after the last committed entry, in place of the journal's present snapshot.
+    pub async fn take_snapshot(&self, journal: JournalId) -> anyhow::Result<()> {
+        let seq = self.committed(journal).await?.unwrap_or(0);
+        if seq < Sizes::of(journal).before_snapshot {
             return Ok(());
         }
         // Read before the fold: if the entries are replaced meanwhile, nothing is written.
-        let hash = self.entry(show, seq).await?.hash;
-        let state = self.state_at(show, None, seq).await?.context("the show was never created")?;
+        let hash = self.entry(journal, seq).await?.hash;
+        let state = self.state_at(journal, None, seq).await?.context("the show was never created")?;
         let serialized = spawn_blocking(move || {
             let bytes = state.to_snapshot();
             (checksum(&bytes), bytes)
         });
         let (sum, bytes) = serialized.await?;
         anyhow::ensure!(bytes.len() <= MAX_BYTES, "its state has {} bytes", bytes.len());
-        let params: [&(dyn ToSql + Sync); 6] = [&show.0, &big(seq), &hash, &SNAPSHOT_FORMAT, &sum, &bytes];
+        let params: [&(dyn ToSql + Sync); 6] = [&journal.0, &big(seq), &hash, &SNAPSHOT_FORMAT, &sum, &bytes];
         if self.client().await?.execute(WRITE, &params).await? > 0 {
             self.count_snapshot("written");
         }
@@ -163,7 +153,7 @@ pub(crate) async fn run(engine: Engine) {
 struct SnapshotWriter {
     engine: Engine,
     /// The journals whose snapshots failed, and when.
-    skipped: HashMap<ShowId, Instant>,
+    skipped: HashMap<JournalId, Instant>,
 }
 
 impl SnapshotWriter {
@@ -172,15 +162,15 @@ impl SnapshotWriter {
             return Ok(());
         }
         self.skipped.retain(|_, since| since.elapsed() < SKIPPED_FOR);
-        let skipped: Vec<ShowId> = self.skipped.keys().copied().collect();
-        for show in self.engine.journal.due_snapshots(&skipped).await? {
+        let skipped: Vec<JournalId> = self.skipped.keys().copied().collect();
+        for journal in self.engine.store.due_snapshots(&skipped).await? {
             let started = Instant::now();
-            if let Err(error) = self.engine.journal.take_snapshot(show).await {
+            if let Err(error) = self.engine.store.take_snapshot(journal).await {
                 // An outage is no reason to skip a journal.
-                if self.engine.journal.committed(show).await.is_ok() {
-                    self.skipped.insert(show, started);
+                if self.engine.store.committed(journal).await.is_ok() {
+                    self.skipped.insert(journal, started);
                 }
-                return Err(error.context(format!("cannot take a snapshot of {show}")));
+                return Err(error.context(format!("cannot take a snapshot of {journal}")));
             }
             let pause = tokio::time::sleep(started.elapsed() * PAUSE_FACTOR);
             if self.engine.stop.run_until_cancelled(pause).await.is_none() {

@@ -1,13 +1,13 @@
 //! The SQL statements that read and write a region's replicas, on a dedicated connection. Each statement handles many
-//! shows.
+//! journals.
 //!
-//! Invariant: heads are locked in the order of their shows' ids, so that transactions cannot deadlock.
+//! Invariant: heads are locked in the order of their journals' ids, so that transactions cannot deadlock.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;
 
 use bytes::Bytes;
-use common::ShowId;
+use common::JournalId;
 use deadpool_postgres::{ClientWrapper, Object, Pool};
 use jiff::Timestamp;
 use replication::Ballot;
@@ -35,7 +35,7 @@ SELECT b.show_id, 0, 0, 0, b.incarnation
   FROM unnest($1::uuid[], $2::bigint[]) AS b (show_id, incarnation) ORDER BY b.show_id
     ON CONFLICT DO NOTHING";
 
-/// Also makes the projector fold a show again if entries that it had projected are dropped; only a disowned store drops
+/// Also makes the projector fold a journal again if entries that it had projected are dropped; only a disowned store drops
 /// such entries. Their snapshots go with them. It is one statement, because `COMMIT` is sent without waiting for a response.
 pub(super) const CUT: &str = "
 WITH unprojected AS (
@@ -63,7 +63,7 @@ UPDATE show_head h
     AS b (show_id, pe, ps, pa, ae, asn, aa, seq, hash, committed, incarnation)
  WHERE h.show_id = b.show_id";
 
-/// Writes the changes of the shows whose heads are as expected, and returns these shows. Postgres locks the heads in the
+/// Writes the changes of the journals whose heads are as expected, and returns these journals. Postgres locks the heads in the
 /// order of the arrays.
 const EXTEND: &str = "
 WITH won AS (
@@ -91,7 +91,7 @@ WITH won AS (
 )
 SELECT show_id FROM won";
 
-/// Makes Postgres find each row by its key, whatever the planner estimates for the arrays: a statement has few shows
+/// Makes Postgres find each row by its key, whatever the planner estimates for the arrays: a statement has few journals
 /// compared with the table.
 const SETTINGS: &str = "SET plan_cache_mode = force_generic_plan; SET enable_hashjoin = off;
     SET enable_mergejoin = off; SET enable_seqscan = off; SET jit = off; SET lock_timeout = '3s'";
@@ -105,7 +105,7 @@ SELECT promised_epoch, promised_session, promised_attempt,
 /// A row with values that this program never writes.
 #[derive(Debug, thiserror::Error)]
 #[error("the store's row of {0} cannot be read")]
-pub struct BadRow(pub ShowId);
+pub struct BadRow(pub JournalId);
 
 /// A connection that only one lane of the replica store uses.
 #[derive(Clone)]
@@ -121,9 +121,9 @@ pub struct Connection {
     position: PositionReader,
 }
 
-/// The changes of one show's journal in a transaction.
+/// The changes of one journal in a transaction.
 pub struct Change<'a> {
-    pub show: ShowId,
+    pub journal: JournalId,
     pub cut_after: Option<u64>,
     pub add: Vec<&'a Entry>,
     pub head: &'a Head,
@@ -136,15 +136,15 @@ pub struct Extension<'a> {
     pub change: Change<'a>,
 }
 
-/// The existing heads, and the requested marks. A show with unreadable rows has an error in place of its head.
+/// The existing heads, and the requested marks. A journal with unreadable rows has an error in place of its head.
 #[derive(Default)]
 pub struct Found {
-    pub heads: HashMap<ShowId, Result<Head, BadRow>>,
-    pub marks: HashMap<ShowId, BTreeMap<u64, Mark>>,
+    pub heads: HashMap<JournalId, Result<Head, BadRow>>,
+    pub marks: HashMap<JournalId, BTreeMap<u64, Mark>>,
 }
 
-/// A show, and the first and last entry whose marks to read; none if `last` is before `first`.
-pub type Range = (ShowId, u64, u64);
+/// A journal, and the first and last entry whose marks to read; none if `last` is before `first`.
+pub type Range = (JournalId, u64, u64);
 
 impl Connection {
     pub async fn open(pool: &Pool) -> anyhow::Result<Self> {
@@ -172,12 +172,12 @@ impl Connection {
     /// Inserts heads of empty journals for `missing`, then locks and reads as [`Self::begin`] does.
     pub async fn create(
         &self,
-        missing: &[(ShowId, u64)],
+        missing: &[(JournalId, u64)],
         ranges: &[Range],
     ) -> Result<Found, tokio_postgres::Error> {
-        let (shows, incarnations): (Vec<Uuid>, Vec<i64>) =
-            missing.iter().map(|(show, incarnation)| (show.0, incarnation.cast_signed())).unzip();
-        let params: [&(dyn ToSql + Sync); 2] = [&shows, &incarnations];
+        let (journals, incarnations): (Vec<Uuid>, Vec<i64>) =
+            missing.iter().map(|(journal, incarnation)| (journal.0, incarnation.cast_signed())).unzip();
+        let params: [&(dyn ToSql + Sync); 2] = [&journals, &incarnations];
         let (created, found) = tokio::join!(self.client.execute(&self.create, &params), self.find(ranges));
         created?;
         found
@@ -185,48 +185,48 @@ impl Connection {
 
     /// Sends both statements at once. Postgres runs the second only when the first holds the locks.
     async fn find(&self, ranges: &[Range]) -> Result<Found, tokio_postgres::Error> {
-        let shows: Vec<Uuid> = ranges.iter().map(|(show, ..)| show.0).collect();
+        let journals: Vec<Uuid> = ranges.iter().map(|(journal, ..)| journal.0).collect();
         let wanted: Vec<&Range> = ranges.iter().filter(|(_, first, last)| first <= last).collect();
-        let of: Vec<Uuid> = wanted.iter().map(|(show, ..)| show.0).collect();
+        let of: Vec<Uuid> = wanted.iter().map(|(journal, ..)| journal.0).collect();
         let firsts: Vec<i64> = wanted.iter().map(|(_, first, _)| first.cast_signed()).collect();
         let lasts: Vec<i64> = wanted.iter().map(|(.., last)| last.cast_signed()).collect();
-        let lock: [&(dyn ToSql + Sync); 1] = [&shows];
+        let lock: [&(dyn ToSql + Sync); 1] = [&journals];
         let marks: [&(dyn ToSql + Sync); 3] = [&of, &firsts, &lasts];
         let (heads, marks) = tokio::join!(self.client.query(&self.lock, &lock), async {
             if of.is_empty() { Ok(Vec::new()) } else { self.client.query(&self.marks, &marks).await }
         });
         let mut found = Found::default();
         for row in heads? {
-            let show = ShowId(row.get("show_id"));
-            found.heads.insert(show, head(&row).ok_or(BadRow(show)));
+            let journal = JournalId(row.get("show_id"));
+            found.heads.insert(journal, head(&row).ok_or(BadRow(journal)));
         }
         for row in marks? {
-            let show = ShowId(row.get("show_id"));
+            let journal = JournalId(row.get("show_id"));
             match mark(&row) {
                 Some(mark) => {
-                    found.marks.entry(show).or_default().insert(mark.seq, mark);
+                    found.marks.entry(journal).or_default().insert(mark.seq, mark);
                 }
                 None => {
-                    found.heads.insert(show, Err(BadRow(show)));
+                    found.heads.insert(journal, Err(BadRow(journal)));
                 }
             }
         }
         Ok(found)
     }
 
-    /// Commits the valid extensions with one statement, and then reads the store's position. Returns their shows. The
-    /// extensions must be in the order of their shows.
+    /// Commits the valid extensions with one statement, and then reads the store's position. Returns their journals. The
+    /// extensions must be in the order of their journals.
     pub async fn extend(
         &self,
         extensions: &[Extension<'_>],
-    ) -> Result<(HashSet<ShowId>, StoreMark), tokio_postgres::Error> {
+    ) -> Result<(HashSet<JournalId>, StoreMark), tokio_postgres::Error> {
         let changes = || extensions.iter().map(|extension| &extension.change);
         let (entries, heads) = (EntryColumns::of(changes()), HeadColumns::of(changes()));
         let prev = MarkColumns::of(extensions.iter().map(|extension| extension.prev));
         let params = [&entries.params()[..], &heads.params(), &prev.params()].concat();
         let (won, mark) =
             tokio::join!(biased; self.client.query(&self.extend, &params), self.position.read(&self.client));
-        Ok((won?.iter().map(|row| ShowId(row.get(0))).collect(), mark?))
+        Ok((won?.iter().map(|row| JournalId(row.get(0))).collect(), mark?))
     }
 
     /// Writes the changes, commits, and then reads the store's position.
@@ -248,10 +248,11 @@ impl Connection {
     }
 
     async fn write_cuts(&self, changes: &[Change<'_>]) -> Result<(), tokio_postgres::Error> {
-        let cuts = changes.iter().filter_map(|change| Some((change.show.0, change.cut_after?.cast_signed())));
-        let (shows, uptos): (Vec<Uuid>, Vec<i64>) = cuts.unzip();
-        if !shows.is_empty() {
-            let params: [&(dyn ToSql + Sync); 2] = [&shows, &uptos];
+        let cuts =
+            changes.iter().filter_map(|change| Some((change.journal.0, change.cut_after?.cast_signed())));
+        let (journals, uptos): (Vec<Uuid>, Vec<i64>) = cuts.unzip();
+        if !journals.is_empty() {
+            let params: [&(dyn ToSql + Sync); 2] = [&journals, &uptos];
             self.client.execute(&self.cut, &params).await?;
         }
         Ok(())
@@ -259,7 +260,7 @@ impl Connection {
 
     async fn write_entries(&self, changes: &[Change<'_>]) -> Result<(), tokio_postgres::Error> {
         let entries = EntryColumns::of(changes.iter());
-        if !entries.shows.is_empty() {
+        if !entries.journals.is_empty() {
             self.client.execute(&self.add, &entries.params()).await?;
         }
         Ok(())
@@ -278,7 +279,7 @@ type Param<'a> = &'a (dyn ToSql + Sync);
 /// The entries of some changes, as one array for each column.
 #[derive(Default)]
 struct EntryColumns<'a> {
-    shows: Vec<Uuid>,
+    journals: Vec<Uuid>,
     marks: MarkColumns<'a>,
     ats: Vec<Timestamp>,
     formats: Vec<i16>,
@@ -289,7 +290,7 @@ impl<'a> EntryColumns<'a> {
     fn of(changes: impl Iterator<Item = &'a Change<'a>>) -> Self {
         let mut columns = Self::default();
         for entry in changes.flat_map(|change| &change.add) {
-            columns.shows.push(entry.payload.show.0);
+            columns.journals.push(entry.payload.journal.0);
             columns.marks.push(entry.ballot, entry.seq, &entry.digest);
             columns.ats.push(entry.payload.at);
             columns.formats.push(entry.payload.format);
@@ -300,14 +301,14 @@ impl<'a> EntryColumns<'a> {
 
     fn params(&self) -> [Param<'_>; 9] {
         let [epochs, sessions, attempts, seqs, hashes] = self.marks.params();
-        [&self.shows, seqs, epochs, sessions, attempts, &self.ats, &self.formats, hashes, &self.events]
+        [&self.journals, seqs, epochs, sessions, attempts, &self.ats, &self.formats, hashes, &self.events]
     }
 }
 
 /// The heads of some changes, as one array for each column.
 #[derive(Default)]
 struct HeadColumns<'a> {
-    shows: Vec<Uuid>,
+    journals: Vec<Uuid>,
     promised: [Vec<i64>; 3],
     last: MarkColumns<'a>,
     committed: Vec<i64>,
@@ -317,8 +318,8 @@ struct HeadColumns<'a> {
 impl<'a> HeadColumns<'a> {
     fn of(changes: impl Iterator<Item = &'a Change<'a>>) -> Self {
         let mut columns = Self::default();
-        for Change { show, head, .. } in changes {
-            columns.shows.push(show.0);
+        for Change { journal, head, .. } in changes {
+            columns.journals.push(journal.0);
             push_ballot(&mut columns.promised, head.promised);
             columns.last.push(head.last.ballot, head.last.seq, &head.last.digest);
             columns.committed.push(head.committed.cast_signed());
@@ -330,7 +331,7 @@ impl<'a> HeadColumns<'a> {
     fn params(&self) -> [Param<'_>; 11] {
         let [pe, ps, pa] = &self.promised;
         let [ae, asn, aa, seqs, hashes] = self.last.params();
-        [&self.shows, pe, ps, pa, ae, asn, aa, seqs, hashes, &self.committed, &self.incarnations]
+        [&self.journals, pe, ps, pa, ae, asn, aa, seqs, hashes, &self.committed, &self.incarnations]
     }
 }
 
@@ -391,9 +392,9 @@ pub fn head(row: &Row) -> Option<Head> {
 }
 
 /// Reads a complete row of the journal. `None`: a value is invalid.
-pub fn entry(show: ShowId, row: &Row) -> Option<Entry> {
+pub fn entry(journal: JournalId, row: &Row) -> Option<Entry> {
     let Mark { seq, ballot, digest } = mark(row)?;
     let (at, format) = (row.get("at"), row.get("format"));
     let events = Bytes::from(row.get::<_, Vec<u8>>("events"));
-    Some(Entry { seq, ballot, digest, payload: Payload { show, at, format, events } })
+    Some(Entry { seq, ballot, digest, payload: Payload { journal, at, format, events } })
 }

@@ -1,14 +1,14 @@
-//! The pipeline through which leaders append to this region's Postgres. It batches the waiting entries of all shows
-//! into one statement, so that a thousand busy shows cost few commits. An unexpected head fails only its own show.
+//! The pipeline through which leaders append to this region's Postgres. It batches the waiting entries of all journals
+//! into one statement, so that a thousand busy journals cost few commits. An unexpected head fails only its own journal.
 //!
-//! Invariant: the entries of a show reach Postgres in the order of the calls, on one connection, each in a later
+//! Invariant: the entries of a journal reach Postgres in the order of the calls, on one connection, each in a later
 //! statement than the entry before it.
 
 use std::collections::{HashSet, VecDeque};
 use std::sync::Arc;
 use std::time::Duration;
 
-use common::ShowId;
+use common::JournalId;
 use deadpool_postgres::{ClientWrapper, Object, Pool};
 use futures::StreamExt;
 use futures::stream::FuturesOrdered;
@@ -23,7 +23,7 @@ use super::store::{big, describe};
 use super::{Entry, Mark};
 use crate::metrics::Metrics;
 
-/// At most this many shows in one statement.
+/// At most this many journals in one statement.
 const MAX_BATCH: usize = 256;
 
 /// The number of statements in flight: Postgres receives the next one while it commits the one before. More would only
@@ -60,8 +60,8 @@ struct PendingWrite {
 }
 
 impl PendingWrite {
-    fn show(&self) -> ShowId {
-        self.entry.payload.show
+    fn journal(&self) -> JournalId {
+        self.entry.payload.journal
     }
 }
 
@@ -70,7 +70,7 @@ impl PendingWrite {
 pub struct Writer(mpsc::UnboundedSender<PendingWrite>);
 
 /// One statement is one transaction. It compares the hash and the promised ballot, which suffices: the hash covers
-/// everything before. Postgres finds the heads by their keys in the order of the arrays, which are sorted by show, so
+/// everything before. Postgres finds the heads by their keys in the order of the arrays, which are sorted by journal, so
 /// two writers lock them in the same order and cannot deadlock. (If a plan ever used another order, Postgres would end
 /// the deadlock by aborting a statement, which is then certainly not done.)
 const APPEND: &str = "
@@ -90,14 +90,14 @@ SELECT show_id, seq, epoch, session, attempt, at, format, new_hash, events FROM 
 RETURNING show_id";
 
 /// Forces one generic plan, because planning costs as much as the statement and the values never improve the plan; and
-/// makes it find each head by its key, because a statement has few shows compared with the table.
+/// makes it find each head by its key, because a statement has few journals compared with the table.
 const SETTINGS: &str = "SET plan_cache_mode = force_generic_plan; SET enable_hashjoin = off;
     SET enable_mergejoin = off; SET enable_seqscan = off; SET jit = off";
 
 impl Writer {
     /// Starts the pipeline, which ends when the last handle is dropped.
     pub fn start(pool: Pool, metrics: Metrics) -> Self {
-        // The queue is bounded by the number of shows, because each has few entries in flight.
+        // The queue is bounded by the number of journals, because each has few entries in flight.
         let (sender, receiver) = mpsc::unbounded_channel();
         let lane = Lane { pool, metrics, connection: None, queue: VecDeque::new() };
         tokio::spawn(lane.run(receiver));
@@ -142,7 +142,7 @@ struct Connection {
 /// The outcome of one statement.
 struct Written {
     batch: Vec<PendingWrite>,
-    outcome: Result<HashSet<ShowId>, Failure>,
+    outcome: Result<HashSet<JournalId>, Failure>,
 }
 
 impl Lane {
@@ -167,7 +167,7 @@ impl Lane {
                         self.queue.push_back(waiting);
                     }
                     let batch = self.next_batch();
-                    self.metrics.journal_batch_shows.observe(batch.len() as f64);
+                    self.metrics.journal_batch_size.observe(batch.len() as f64);
                     match self.connect().await {
                         Ok(connection) => {
                             let timer = self.metrics.journal_append_seconds.start_timer();
@@ -189,19 +189,19 @@ impl Lane {
         !self.queue.is_empty() && (in_flight == 0 || in_flight < OVERLAP && bytes() >= OVERLAP_BYTES)
     }
 
-    /// Takes at most one entry per show: the entry after it must go into a later statement.
+    /// Takes at most one entry per journal: the entry after it must go into a later statement.
     fn next_batch(&mut self) -> Vec<PendingWrite> {
-        let mut shows = HashSet::with_capacity(self.queue.len());
+        let mut journals = HashSet::with_capacity(self.queue.len());
         let (mut batch, mut later) = (Vec::with_capacity(self.queue.len()), VecDeque::new());
         for waiting in self.queue.drain(..) {
-            if batch.len() < MAX_BATCH && shows.insert(waiting.show()) {
+            if batch.len() < MAX_BATCH && journals.insert(waiting.journal()) {
                 batch.push(waiting);
             } else {
                 later.push_back(waiting);
             }
         }
         self.queue = later;
-        batch.sort_unstable_by_key(PendingWrite::show);
+        batch.sort_unstable_by_key(PendingWrite::journal);
         batch
     }
 
@@ -229,7 +229,7 @@ impl Lane {
         self.metrics.journal_statements.with_label_values(&[label]).inc();
         for waiting in batch {
             let appended = match &outcome {
-                Ok(won) if won.contains(&waiting.show()) => Appended::Done,
+                Ok(won) if won.contains(&waiting.journal()) => Appended::Done,
                 Ok(_) => Appended::Lost,
                 Err(Failure::NotDone(why)) => Appended::Failed(why.clone()),
                 Err(Failure::Unknown(_)) => Appended::Unknown,
@@ -261,9 +261,9 @@ async fn write(connection: Connection, batch: Vec<PendingWrite>, timer: Histogra
     Written { batch, outcome }
 }
 
-async fn execute(connection: &Connection, batch: &[PendingWrite]) -> Result<HashSet<ShowId>, Failure> {
+async fn execute(connection: &Connection, batch: &[PendingWrite]) -> Result<HashSet<JournalId>, Failure> {
     let of = |f: fn(&PendingWrite) -> u64| batch.iter().map(|w| big(f(w))).collect::<Vec<i64>>();
-    let shows: Vec<uuid::Uuid> = batch.iter().map(|w| w.show().0).collect();
+    let journals: Vec<uuid::Uuid> = batch.iter().map(|w| w.journal().0).collect();
     let hashes: Vec<&[u8]> = batch.iter().map(|w| w.prev.digest.as_slice()).collect();
     let committed = of(|w| w.committed);
     let formats: Vec<i16> = batch.iter().map(|w| w.entry.payload.format).collect();
@@ -273,7 +273,7 @@ async fn execute(connection: &Connection, batch: &[PendingWrite]) -> Result<Hash
     let new_hashes: Vec<&[u8]> = batch.iter().map(|w| w.entry.digest.as_slice()).collect();
     let events: Vec<&[u8]> = batch.iter().map(|w| w.entry.payload.events.as_ref()).collect();
     let params: [&(dyn ToSql + Sync); 10] = [
-        &shows,
+        &journals,
         &hashes,
         &committed,
         &ballots[0],
@@ -286,7 +286,7 @@ async fn execute(connection: &Connection, batch: &[PendingWrite]) -> Result<Hash
     ];
     let query = connection.client.query(&connection.append, &params);
     match tokio::time::timeout(DEADLINE, query).await {
-        Ok(Ok(rows)) => Ok(rows.iter().map(|row| ShowId(row.get(0))).collect()),
+        Ok(Ok(rows)) => Ok(rows.iter().map(|row| JournalId(row.get(0))).collect()),
         Ok(Err(error)) if surely_rolled_back(&error) => Err(Failure::NotDone(describe(&error))),
         Ok(Err(error)) => Err(Failure::Unknown(describe(&error))),
         Err(_) => Err(Failure::Unknown("no answer in time".into())),

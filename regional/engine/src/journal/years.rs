@@ -1,4 +1,4 @@
-//! The journal's partitions: one per year, by the time in a show's id (V4 of the schema explains why). This year's and
+//! The partitions of `show_journal`: one per year, by the time in a journal's id (V4 of the schema explains why). This year's and
 //! the next two years' exist in advance.
 //!
 //! Invariant: a missing partition loses no entries, because the default partition takes them. But these entries cannot
@@ -15,7 +15,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::metrics::Metrics;
 
-/// The number of future years with a partition. One would suffice, because no show's id has a future time.
+/// The number of future years with a partition. One would suffice, because no journal's id has a future time.
 const AHEAD: i16 = 2;
 
 /// How often missing partitions are created.

@@ -1,5 +1,5 @@
 //! Delays a leader's repetitions while they achieve nothing. Streams between regions lose no requests while they are
-//! open, so a missing answer mostly means a busy store. Hundreds of shows that repeat at a constant rate keep it busy.
+//! open, so a missing answer mostly means a busy store. Hundreds of journals that repeat at a constant rate keep it busy.
 
 const FIRST_PAUSE_MS: u64 = 500;
 /// The longest pause while an entry is not committed, so that a request may be waiting.

@@ -1,4 +1,4 @@
-//! One attempt to lead a show and, if it succeeds, the leadership. Connects the pure [`Leader`] with the
+//! One attempt to lead a journal and, if it succeeds, the leadership. Connects the pure [`Leader`] with the
 //! local store, the other regions' replicas, the registry and the clock.
 //!
 //! Invariants: effects are executed in order. Entries reach the journal's writer in order, and the local
@@ -12,12 +12,12 @@ use std::pin::Pin;
 use std::sync::Arc;
 use std::time::Duration;
 
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use replication::{Effect, Leader, Limits, Strict, Term, Why};
 use tokio::sync::mpsc;
 use tokio::time::{Instant, sleep, sleep_until};
 
-use super::ShowLeaders;
+use super::Leaders;
 use super::backoff::{Backoff, Replicated};
 use crate::clock::boot_ms;
 use crate::journal::Appended;
@@ -25,8 +25,8 @@ use crate::read_lease::ReadLease;
 use crate::replica_store::peers::{PeerEvent, Route};
 use crate::replica_store::{Answer, Mark, Payload, Regional, Reply, Request};
 
-/// How much of its journal a show keeps in memory for followers that are behind. Older entries are read from
-/// the local store: a region that is away for hours is behind in every show.
+/// How much of its journal a leader keeps in memory for followers that are behind. Older entries are read from
+/// the local store: a region that is away for hours is behind in every journal.
 const KEPT_BYTES: usize = 128 << 10;
 const UNDER_WAY: u64 = 256;
 
@@ -36,12 +36,12 @@ const UNSETTLED: Duration = Duration::from_secs(4);
 const OWN_PAUSE: Duration = Duration::from_millis(200);
 /// The pause before requests that are to prove the leadership are repeated.
 const REPEAT_MS: u64 = 500;
-/// Ticks are delayed to multiples of this time, so that the committed marks of many shows share messages and commits.
+/// Ticks are delayed to multiples of this time, so that the committed marks of many journals share messages and commits.
 const TICK_GRID_MS: u64 = 25;
 /// The maximum number of concurrent requests to the local store, in addition to entries.
 const MAX_LOCAL_REQUESTS: usize = 4;
 
-/// Events for the show's task.
+/// Events for the journal's task.
 pub(super) enum LeadershipEvent {
     /// Fold the local store's journal up to this entry, then call [`Leadership::begin`].
     Chosen(Mark),
@@ -70,8 +70,8 @@ struct Write {
 }
 
 pub(super) struct Leadership {
-    leaders: ShowLeaders,
-    show: ShowId,
+    leaders: Leaders,
+    journal: JournalId,
     leader: Leader<Regional>,
     route: Route,
     inbox: mpsc::Receiver<PeerEvent>,
@@ -88,13 +88,13 @@ pub(super) struct Leadership {
 
 impl Leadership {
     /// Requests the promises of all regions.
-    pub fn start(leaders: &ShowLeaders, show: ShowId, term: Term<Regional>) -> Self {
+    pub fn start(leaders: &Leaders, journal: JournalId, term: Term<Regional>) -> Self {
         let limits = Limits { kept: KEPT_BYTES, under_way: UNDER_WAY, ..Limits::default() };
-        let (route, inbox) = leaders.0.deps.peers.route(show, term.ballot.epoch, !term.prior.is_empty());
+        let (route, inbox) = leaders.0.deps.peers.route(journal, term.ballot.epoch, !term.prior.is_empty());
         let (leader, effects) = Leader::start(Strict, limits, term);
         let mut leadership = Self {
             leaders: leaders.clone(),
-            show,
+            journal,
             leader,
             route,
             inbox,
@@ -160,7 +160,7 @@ impl Leadership {
     }
 
     /// Appends an entry and sends it to all regions. Returns its number, or None if this process no longer
-    /// leads the show.
+    /// leads the journal.
     pub fn propose(&mut self, payload: Payload) -> Option<(u64, Vec<LeadershipEvent>)> {
         self.leader.clock(boot_ms());
         let (seq, effects) = self.leader.propose(payload).ok()?;
@@ -343,7 +343,7 @@ impl Leadership {
         for effect in effects {
             match effect {
                 Effect::Send { to, request } if to == self.term().own => self.send_to_local_store(request),
-                Effect::Send { to, request } => self.leaders.0.deps.peers.send(&to, self.show, request),
+                Effect::Send { to, request } => self.leaders.0.deps.peers.send(&to, self.journal, request),
                 Effect::Chosen { last } => events.push(LeadershipEvent::Chosen(last)),
                 Effect::Committed { upto } => events.push(LeadershipEvent::Committed(upto)),
                 Effect::Settled { epoch } => self.report_settled(epoch),
@@ -379,12 +379,12 @@ impl Leadership {
             return;
         }
         self.local_requests += 1;
-        let (store, show) = (self.leaders.0.deps.store.clone(), self.show);
+        let (store, journal) = (self.leaders.0.deps.replicas.clone(), self.journal);
         let (inbox, own) = (self.route.inbox(), self.term().own.clone());
         tokio::spawn(async move {
             let answer = tokio::select! {
                 biased;
-                answer = store.execute(show, request) => answer,
+                answer = store.execute(journal, request) => answer,
                 // Lets the store skip a read that an ended attempt has queued.
                 () = inbox.closed() => return,
             };
@@ -409,10 +409,10 @@ impl Leadership {
     /// Reports to the registry that a change of replicas is settled. The leader repeats this until the
     /// registry's record shows it.
     fn report_settled(&self, epoch: u64) {
-        let (registry, show) = (self.leaders.0.deps.registry.clone(), self.show);
+        let (registry, journal) = (self.leaders.0.deps.registry.clone(), self.journal);
         tokio::spawn(async move {
-            if let Err(error) = registry.settle_replicas(show, epoch).await {
-                tracing::debug!(%show, %error, "cannot report that a change of replicas is settled");
+            if let Err(error) = registry.settle_replicas(journal, epoch).await {
+                tracing::debug!(show = %journal, %error, "cannot report that a change of replicas is settled");
             }
         });
     }

@@ -1,6 +1,6 @@
-//! The state that a show's task decides against: the committed state and, on top, the entries under way.
+//! The state that a journal's task decides against: the committed state and, on top, the entries under way.
 //!
-//! Invariant: while no entry is under way, the two are equal. So an idle show keeps only the committed state,
+//! Invariant: while no entry is under way, the two are equal. So an idle journal keeps only the committed state,
 //! and copies it when the next command arrives.
 
 use domain::JournalState;
@@ -14,14 +14,14 @@ pub(super) struct PendingState {
 }
 
 impl PendingState {
-    /// For a show without entries under way.
+    /// For a journal without entries under way.
     pub fn new(committed: Committed) -> Self {
         Self { ahead: None, committed }
     }
 
     /// The state to decide against and to apply decisions to.
     pub fn state_mut(&mut self) -> &mut JournalState {
-        self.ahead.get_or_insert_with(|| self.committed.copy())
+        self.ahead.get_or_insert_with(|| self.committed.read().clone())
     }
 
     pub fn is_ahead(&self) -> bool {
@@ -35,8 +35,8 @@ impl PendingState {
 
     pub fn next_deadline(&self) -> Option<Timestamp> {
         match &self.ahead {
-            Some(show) => show.next_deadline(),
-            None => self.committed.next_deadline(),
+            Some(state) => state.next_deadline(),
+            None => self.committed.read().next_deadline(),
         }
     }
 }
@@ -48,33 +48,22 @@ mod tests {
     use common::UserId;
 
     use super::*;
-    use crate::metrics::Metrics;
-    use crate::seat_map::LiveSeatMap;
     use domain::testing::Stage;
-    use domain::{CommandRecord, Event};
+    use domain::{Aggregate, CommandRecord, Event};
 
     #[test]
-    fn an_idle_show_resumes_from_its_committed_state() {
+    fn an_idle_journal_resumes_from_its_committed_state() {
         let mut stage = Stage::new();
         let held = stage.reserve(UserId::new(), &["A3"]).unwrap();
-        let metrics = Metrics::new(&prometheus::Registry::new()).unwrap();
-        let seat_map = LiveSeatMap::new(1, 0, &stage.show, Arc::default(), metrics);
-        let committed = Arc::new(RwLock::new(stage.show));
-        let mut decided = PendingState::new(Committed::Show(committed.clone(), seat_map));
+        let committed = Arc::new(RwLock::new(JournalState::from(stage.state)));
+        let mut decided = PendingState::new(Committed { state: committed.clone(), seat_map: None });
         assert_eq!(decided.next_deadline(), committed.read().unwrap().next_deadline());
         let lapsed = Event::Lapsed { reservation: held };
-        let group = CommandRecord {
-            at: stage.now,
-            by: None,
-            key: None,
-            trace: None,
-            from: None,
-            events: vec![lapsed],
-        };
-        decided.state_mut().apply_group(3, 0, &group).unwrap();
+        let group = CommandRecord::new(stage.now, vec![lapsed]);
+        decided.state_mut().apply_record(3, 0, &group).unwrap();
         assert!(decided.is_ahead() && decided.next_deadline().is_none());
         assert!(committed.read().unwrap().next_deadline().is_some(), "the committed state is unchanged");
-        committed.write().unwrap().apply_group(3, 0, &group).unwrap();
+        committed.write().unwrap().apply_record(3, 0, &group).unwrap();
         decided.drop_copy();
         assert!(!decided.is_ahead() && decided.next_deadline().is_none());
         assert_eq!(decided.state_mut().seq(), 3);

@@ -6,7 +6,7 @@ use std::collections::{HashMap, VecDeque};
 use domain::{CommandRequest, Refusal};
 use jiff::{SignedDuration, Timestamp};
 
-/// The memory of one show's refusals. The oldest is evicted first.
+/// The memory of one journal's refusals. The oldest is evicted first.
 const MAX_BYTES: usize = 1024 * 1024;
 /// What an entry takes besides its texts, with the unused room of the map.
 const ENTRY_BYTES: usize = 256;
@@ -55,13 +55,13 @@ fn bytes(refusal: &Refusal) -> usize {
 
 #[cfg(test)]
 mod tests {
-    use domain::{Command, Key};
+    use domain::{Key, SalesCommand};
 
     use super::*;
 
     fn request(number: u128) -> CommandRequest {
         let key = Some(Key { id: number.to_be_bytes(), body: [0; 16] });
-        CommandRequest { command: Command::ExpireDue, by: None, key, trace: None, from: None }
+        CommandRequest { command: SalesCommand::ExpireDue.into(), by: None, key, trace: None, from: None }
     }
 
     #[test]

@@ -1,8 +1,8 @@
 //! Short-lived cache of replayed states, so that a journal is not replayed from its first entry again and again.
 //!
-//! - The projector follows the shows that other processes lead. A new leader continues from the projector's state, and the
+//! - The projector follows the journals that other processes lead. A new leader continues from the projector's state, and the
 //!   projector from that of a leader that has stopped.
-//! - A show that finds no majority for a while would be replayed in each attempt; if that took longer than callers wait, it
+//! - A journal that finds no majority for a while would be replayed in each attempt; if that took longer than callers wait, it
 //!   would never be led.
 //!
 //! Invariant: the cache is only a hint. The journal determines whether it still has the last entry of a
@@ -12,13 +12,13 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard};
 use std::time::Duration;
 
-use common::ShowId;
-use domain::Show;
+use common::JournalId;
+use domain::JournalState;
 use replication::Ballot;
 use tokio::time::Instant;
 
 /// Shorter journals are replayed in less time than a request to another region takes.
-const LONG: u64 = 2_000;
+pub(super) const LONG: u64 = 2_000;
 /// The maximum of seats and entries in all states together. A thousand shows of 300 seats take about 50 MiB.
 const MAX_SIZE: u64 = 500_000;
 /// This many states of long journals are kept even beyond `MAX_SIZE`. A state takes some hundred bytes for each entry.
@@ -30,7 +30,7 @@ pub struct ReplayCache(Mutex<States>);
 
 #[derive(Default)]
 struct States {
-    by_show: BTreeMap<ShowId, CachedState>,
+    by_journal: BTreeMap<JournalId, CachedState>,
     /// The sum of the states' sizes.
     size: u64,
     /// The number of states of long journals.
@@ -40,41 +40,41 @@ struct States {
 struct CachedState {
     /// The ballot of the last entry.
     ballot: Ballot,
-    state: Show,
+    state: JournalState,
     at: Instant,
 }
 
 impl ReplayCache {
     /// Caches the state of a journal whose last entry has this ballot, if there is room.
-    pub fn keep(&self, show: ShowId, ballot: Ballot, state: Show) {
+    pub fn keep(&self, journal: JournalId, ballot: Ballot, state: JournalState) {
         let mut states = self.states();
-        states.remove(show);
-        let is_long = state.seq >= LONG;
+        states.remove(journal);
+        let is_long = state.seq() >= LONG;
         if states.size + size(&state) <= MAX_SIZE || (is_long && states.long < MIN_LONG_STATES) {
             states.size += size(&state);
             states.long += usize::from(is_long);
-            states.by_show.insert(show, CachedState { ballot, state, at: Instant::now() });
+            states.by_journal.insert(journal, CachedState { ballot, state, at: Instant::now() });
         }
     }
 
     /// As [`Self::keep`], for a state that must be copied.
-    pub(super) fn keep_if_long(&self, show: ShowId, ballot: Ballot, state: &Show) {
-        if state.seq >= LONG {
-            self.keep(show, ballot, state.clone());
+    pub(super) fn keep_if_long(&self, journal: JournalId, ballot: Ballot, state: &JournalState) {
+        if state.seq() >= LONG {
+            self.keep(journal, ballot, state.clone());
         }
     }
 
     /// Removes and returns a cached state, with the ballot of its last entry.
-    pub fn take(&self, show: ShowId) -> Option<(Ballot, Show)> {
-        self.states().remove(show).map(|kept| (kept.ballot, kept.state))
+    pub fn take(&self, journal: JournalId) -> Option<(Ballot, JournalState)> {
+        self.states().remove(journal).map(|kept| (kept.ballot, kept.state))
     }
 
     /// Removes the states that have not been used for a minute. Must be called periodically.
     pub fn expire(&self, now: Instant) {
         let mut states = self.states();
-        let old = states.by_show.iter().filter(|(_, kept)| now.duration_since(kept.at) >= KEPT_FOR);
-        for show in old.map(|(show, _)| *show).collect::<Vec<_>>() {
-            states.remove(show);
+        let old = states.by_journal.iter().filter(|(_, kept)| now.duration_since(kept.at) >= KEPT_FOR);
+        for journal in old.map(|(journal, _)| *journal).collect::<Vec<_>>() {
+            states.remove(journal);
         }
     }
 
@@ -84,16 +84,16 @@ impl ReplayCache {
 }
 
 impl States {
-    fn remove(&mut self, show: ShowId) -> Option<CachedState> {
-        let kept = self.by_show.remove(&show)?;
+    fn remove(&mut self, journal: JournalId) -> Option<CachedState> {
+        let kept = self.by_journal.remove(&journal)?;
         self.size -= size(&kept.state);
-        self.long -= usize::from(kept.state.seq >= LONG);
+        self.long -= usize::from(kept.state.seq() >= LONG);
         Some(kept)
     }
 }
 
-fn size(state: &Show) -> u64 {
-    u64::from(state.plan.seats()) + state.seq
+fn size(state: &JournalState) -> u64 {
+    state.as_show().map_or(0, |show| u64::from(show.plan.seats())) + state.seq()
 }
 
 #[cfg(test)]
@@ -102,34 +102,34 @@ mod tests {
 
     const BALLOT: Ballot = Ballot { epoch: 7, session: 1, attempt: 1 };
 
-    fn state(seq: u64) -> Show {
+    fn state(seq: u64) -> JournalState {
         let mut stage = domain::testing::Stage::new();
-        stage.show.seq = seq;
-        stage.show
+        stage.state.head.seq = seq;
+        stage.state.into()
     }
 
-    fn new_id() -> ShowId {
-        ShowId::new(&"eu".parse().unwrap())
+    fn new_id() -> JournalId {
+        JournalId::from(common::ShowId::new(&"eu".parse().unwrap()))
     }
 
     #[test]
     fn only_long_journals_are_copied_and_each_state_is_taken_once() {
-        let (cache, show) = (ReplayCache::default(), new_id());
-        cache.keep_if_long(show, BALLOT, &state(LONG - 1));
-        assert!(cache.take(show).is_none());
-        cache.keep_if_long(show, BALLOT, &state(LONG));
-        let (ballot, again) = cache.take(show).unwrap();
-        assert_eq!((ballot, again.seq), (BALLOT, LONG));
-        assert!(cache.take(show).is_none());
+        let (cache, journal) = (ReplayCache::default(), new_id());
+        cache.keep_if_long(journal, BALLOT, &state(LONG - 1));
+        assert!(cache.take(journal).is_none());
+        cache.keep_if_long(journal, BALLOT, &state(LONG));
+        let (ballot, again) = cache.take(journal).unwrap();
+        assert_eq!((ballot, again.seq()), (BALLOT, LONG));
+        assert!(cache.take(journal).is_none());
     }
 
     #[test]
     fn the_cache_is_bounded_by_size_and_age() {
         let cache = ReplayCache::default();
         let is_kept = |seq| {
-            let show = new_id();
-            cache.keep(show, BALLOT, state(seq));
-            cache.states().by_show.contains_key(&show)
+            let journal = new_id();
+            cache.keep(journal, BALLOT, state(seq));
+            cache.states().by_journal.contains_key(&journal)
         };
         assert!(is_kept(1) && is_kept(MAX_SIZE));
         assert!(!is_kept(1), "the cache is full");
@@ -138,6 +138,6 @@ mod tests {
         cache.expire(Instant::now());
         assert!(!is_kept(1));
         cache.expire(Instant::now() + KEPT_FOR);
-        assert!(cache.states().by_show.is_empty() && is_kept(1) && is_kept(MAX_SIZE));
+        assert!(cache.states().by_journal.is_empty() && is_kept(1) && is_kept(MAX_SIZE));
     }
 }

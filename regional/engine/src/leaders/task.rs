@@ -1,7 +1,7 @@
-//! The task of one show: decides the waiting commands, appends their events to the journal as one entry, and
+//! The task of one journal: decides the waiting commands, appends their events to the journal as one entry, and
 //! decides the next commands while that entry is being committed.
 //!
-//! Invariant: batches are committed by a majority of the show's regions, and answered, in the order in which
+//! Invariant: batches are committed by a majority of the journal's regions, and answered, in the order in which
 //! they were decided. If a batch fails, all later ones fail too, and no caller receives "not done" for a
 //! command that may have taken effect.
 
@@ -11,9 +11,9 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use common::ShowId;
+use common::JournalId;
 use common::telemetry::{Span, SpanKind};
-use domain::{CommandRecord, Decision};
+use domain::{Aggregate, CommandRecord, Decision};
 use futures::FutureExt;
 use jiff::{Timestamp, Unit};
 use tokio::sync::{mpsc, oneshot};
@@ -22,7 +22,7 @@ use tokio::time::{Instant, sleep_until};
 use super::leadership::{End, Leadership, LeadershipEvent};
 use super::pending_state::PendingState;
 use super::refusal_cache::RefusalCache;
-use super::{CommandResult, Committed, LeaderError, Message, ShowLeaders};
+use super::{CommandResult, Committed, LeaderError, Leaders, Message};
 use crate::clock::boot_ms;
 use crate::replica_store::Payload;
 
@@ -38,25 +38,25 @@ const MAX_LOCAL_WRITES: usize = 3;
 /// store has written do not delay the next ones.
 const MAX_IN_FLIGHT: usize = 128;
 
-/// How long a show without requests stays in memory.
+/// How long a journal without requests stays in memory.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(600);
 
 const IDLE_FOR_LONG: &str = "idle";
 const PANICKED: &str = "panicked";
 
-/// How long a show stays in memory that is led only so that other regions can catch up.
+/// How long a journal stays in memory that is led only so that other regions can catch up.
 const CATCH_UP_IDLE: Duration = Duration::from_secs(3);
 
-/// How often the leader of a watched show checks the local store for another leader. Watchers send no
+/// How often the leader of a watched journal checks the local store for another leader. Watchers send no
 /// commands by which it would detect one.
 const WATCHED: Duration = Duration::from_secs(1);
 
-/// How long a show without commands keeps a second copy of its state.
+/// How long a journal without commands keeps a second copy of its state.
 const DROP_COPY_AFTER: Duration = Duration::from_secs(2);
 
 pub(super) struct Task {
-    pub leaders: ShowLeaders,
-    pub show: ShowId,
+    pub leaders: Leaders,
+    pub journal: JournalId,
     pub leadership: Leadership,
     /// The committed state and, on top, the entries under way.
     pub pending: PendingState,
@@ -64,7 +64,7 @@ pub(super) struct Task {
     pub committed: Committed,
     pub is_requested: Arc<AtomicBool>,
     pub mailbox: mpsc::Receiver<Message>,
-    /// Identifies this leadership among the active shows.
+    /// Identifies this leadership among the active journals.
     pub own: mpsc::WeakSender<Message>,
     pub refusals: RefusalCache,
 }
@@ -105,25 +105,21 @@ impl PendingAnswer {
 
 impl Task {
     pub async fn run(mut self) {
-        // Without the steps below, a defect in one rule would leave the show without a leader until the process restarts.
+        // Without the steps below, a defect in one rule would leave the journal without a leader until the process restarts.
         let why = AssertUnwindSafe(self.serve()).catch_unwind().await.unwrap_or(PANICKED);
-        tracing::debug!(show = %self.show, why, "stopped leading");
-        if why != IDLE_FOR_LONG
-            && why != PANICKED
-            && let Committed::Show(committed, _) = &self.committed
-        {
+        tracing::debug!(show = %self.journal, why, "stopped leading");
+        if why != IDLE_FOR_LONG && why != PANICKED {
             // The last entry has this leadership's ballot, because every leadership begins with an entry.
             let ballot = self.leadership.term().ballot;
-            let committed = committed.read().expect("no code panics while holding it");
-            self.leaders.0.replay_cache.keep_if_long(self.show, ballot, &committed);
+            self.leaders.0.replay_cache.keep_if_long(self.journal, ballot, &self.committed.read());
         }
-        self.leaders.0.active.remove_mailbox(self.show, &self.own);
-        self.leaders.record_lagging_regions(self.show, self.leadership.lagging());
-        if let Some(seat_map) = self.committed.seat_map() {
+        self.leaders.0.active.remove_mailbox(self.journal, &self.own);
+        self.leaders.record_lagging_regions(self.journal, self.leadership.lagging());
+        if let Some(seat_map) = &self.committed.seat_map {
             seat_map.end();
         }
         self.leadership.lease().end();
-        self.leaders.0.deps.metrics.shows_active.dec();
+        self.leaders.0.deps.metrics.journals_active.dec();
         // Commands that still wait in the mailbox were not decided, so they had no effect.
         self.mailbox.close();
         while let Ok(message) = self.mailbox.try_recv() {
@@ -216,8 +212,7 @@ impl Task {
         let mut groups: Vec<Arc<CommandRecord>> = Vec::new();
         let expired = self.pending.state_mut().due(now);
         if !expired.is_empty() {
-            let group =
-                CommandRecord { at: now, by: None, key: None, trace: None, from: None, events: expired };
+            let group = CommandRecord::new(now, expired);
             self.decide_into(&mut groups, group, seq)?;
         }
         self.offer_seats(&mut groups, now, seq)?;
@@ -230,7 +225,7 @@ impl Task {
                 waiting.push(PendingAnswer { caller: answer, answer: Ok(refused), since });
                 continue;
             }
-            let decided = match self.pending.state_mut().decide(&request, now, version) {
+            let decided = match self.pending.state_mut().decide_request(&request, now, version) {
                 Decision::Do(events) => {
                     let (by, key, trace) = (request.by, request.key, request.trace.clone());
                     // The caller's address is kept only if the audit log needs it.
@@ -285,9 +280,9 @@ impl Task {
         group: CommandRecord,
         seq: u64,
     ) -> Result<Arc<CommandRecord>, &'static str> {
-        if let Err(why) = self.pending.state_mut().apply_group(seq, groups.len(), &group) {
+        if let Err(why) = self.pending.state_mut().apply_record(seq, groups.len(), &group) {
             // A decision that does not apply is a defect. Nothing of the batch was written.
-            tracing::error!(show = %self.show, why, "a decision does not apply");
+            tracing::error!(show = %self.journal, why, "a decision does not apply");
             return Err("a decision does not apply");
         }
         let group = Arc::new(group);
@@ -301,7 +296,7 @@ impl Task {
         groups: Vec<Arc<CommandRecord>>,
         waiting: Vec<PendingAnswer>,
     ) -> Result<(), &'static str> {
-        let payload = Payload::new(self.show, at, &groups);
+        let payload = Payload::new(self.journal, at, &groups);
         let seq = self.leadership.last_seq() + 1;
         let spans = groups
             .iter()
@@ -328,7 +323,7 @@ impl Task {
                     }
                 }
                 LeadershipEvent::Over(end) => {
-                    tracing::debug!(show = %self.show, ?end, "deposed");
+                    tracing::debug!(show = %self.journal, ?end, "deposed");
                     return Err(self.handle_end(end));
                 }
             }
@@ -382,7 +377,7 @@ impl Task {
         let Some(Batch { seq, groups, waiting, since, spans }) = self.in_flight.pop_front() else { return };
         drop(spans);
         self.leaders.0.deps.metrics.replication.quorum_seconds.observe(since.elapsed().as_secs_f64());
-        self.committed.apply(self.show, seq, &groups, &self.leaders.0.deps);
+        self.committed.apply(seq, &groups, &self.leaders.0.deps);
         self.answer(waiting, None);
     }
 
@@ -390,20 +385,20 @@ impl Task {
     /// decided: another leader may have executed the same command, and a retry under its key would then get
     /// the opposite answer.
     fn answer(&self, waiting: Vec<PendingAnswer>, failure: Option<LeaderError>) {
-        let (leaders, show, lease) = (self.leaders.clone(), self.show, self.leadership.lease());
+        let (leaders, journal, lease) = (self.leaders.clone(), self.journal, self.leadership.lease());
         let is_open = |waiting: &PendingAnswer| waiting.is_negative() && !lease.is_proven(waiting.since);
         let (open, certain): (Vec<PendingAnswer>, Vec<PendingAnswer>) =
             waiting.into_iter().partition(|waiting| failure.is_none() && is_open(waiting));
-        answer(&leaders, show, certain, failure);
+        answer(&leaders, journal, certain, failure);
         let Some(since) = open.iter().map(|waiting| waiting.since).max() else { return };
         tokio::spawn(async move {
             let failure = lease.confirm_since(since).await.err().map(LeaderError::from);
-            answer(&leaders, show, open, failure);
+            answer(&leaders, journal, open, failure);
         });
     }
 }
 
-fn answer(leaders: &ShowLeaders, show: ShowId, waiting: Vec<PendingAnswer>, failure: Option<LeaderError>) {
+fn answer(leaders: &Leaders, journal: JournalId, waiting: Vec<PendingAnswer>, failure: Option<LeaderError>) {
     let counts = &leaders.0.deps.metrics.commands;
     for PendingAnswer { caller, answer, .. } in waiting {
         let (count, answer) = match (&failure, answer) {
@@ -420,7 +415,7 @@ fn answer(leaders: &ShowLeaders, show: ShowId, waiting: Vec<PendingAnswer>, fail
                 counts.repeated.inc();
                 let leaders = leaders.clone();
                 tokio::spawn(async move {
-                    let _ = caller.send(leaders.replay_result(show, seq, index).await);
+                    let _ = caller.send(leaders.replay_result(journal, seq, index).await);
                 });
                 continue;
             }

@@ -3,6 +3,7 @@
 
 mod attempts;
 mod crash;
+mod kinds;
 mod ledger;
 mod load;
 mod platform;
@@ -16,10 +17,10 @@ mod upgrade;
 use std::collections::BTreeSet;
 
 use common::{ReservationId, ShowId};
-use domain::{Event, SeatStatus, SeatType};
+use domain::{Event, SeatStatus, SeatType, Show};
 use migrations::Schema;
 use migrations::testing::TestPostgres;
-use raft::client::ShowRecord;
+use raft::client::JournalRecord;
 use tokio_util::sync::CancellationToken;
 
 use super::*;
@@ -50,7 +51,7 @@ async fn concurrent_customers_get_each_seat_once_in_few_commits() {
     assert_eq!((done, refused), (8, 392));
     let handle = engine.leaders.get(id).await.unwrap();
     assert_eq!(handle.read(Show::counts), [0, 8, 0, 0]);
-    let entries = handle.read(|show| show.seq);
+    let entries = handle.read(|show| show.head.seq);
     assert!(entries <= 10, "{entries} entries for eight bookings");
 }
 
@@ -104,10 +105,10 @@ async fn two_processes_on_one_show_never_fork_it() {
         }
     }
     // The journal, read independently of both leaders, holds exactly the acknowledged reservations.
-    let journal = Journal::new(engines[0].pool.clone());
-    let committed = journal.committed(id).await.unwrap().unwrap();
-    let replay_cache = journal.fold(id, committed).await.unwrap().unwrap();
-    let held: BTreeSet<ReservationId> = replay_cache.reservations.keys().collect();
+    let journal = JournalStore::new(engines[0].pool.clone());
+    let committed = journal.committed(id.into()).await.unwrap().unwrap();
+    let state = journal.fold(id.into(), committed).await.unwrap().unwrap();
+    let held: BTreeSet<ReservationId> = state.sales().unwrap().reservations.keys().collect();
     assert_eq!(held, won);
     assert!(!won.is_empty());
 }
@@ -181,7 +182,7 @@ async fn three_in_flight(
     let mut answers = Vec::new();
     for seat in seats {
         let (answer, result) = oneshot::channel();
-        let request = Arc::new(reserve_seat(id, seat, None));
+        let request = Arc::new(reserve_seat(id, seat, None).map(Into::into));
         handle.link.mailbox.try_send(Message { request, answer }).ok().unwrap();
         // The task decides a command as soon as it takes it from the mailbox.
         wait_until("the task", async || handle.link.mailbox.capacity() == MAILBOX).await;
@@ -195,11 +196,15 @@ async fn three_in_flight(
         watcher.query_one(waits, &[]).await.unwrap().get::<_, i64>(0) == 1
     })
     .await;
-    assert_eq!(handle.read(|show| show.reservations.len()), 0, "uncommitted reservations are not visible");
+    assert_eq!(
+        handle.read(|show| show.sales.reservations.len()),
+        0,
+        "uncommitted reservations are not visible"
+    );
     end(&watcher).await;
     lock.rollback().await.unwrap();
     let results = futures::future::join_all(answers).await.into_iter().map(Result::unwrap).collect();
-    let committed = engine.leaders.0.deps.journal.committed(id).await.unwrap().unwrap();
+    let committed = engine.leaders.0.deps.store.committed(id.into()).await.unwrap().unwrap();
     (results, committed)
 }
 
@@ -255,7 +260,7 @@ async fn a_full_mailbox_rejects_new_commands_and_still_answers_queued_ones() {
             full = handle
                 .link
                 .mailbox
-                .try_send(Message { request: Arc::new(reserve_seat(id, "B1", None)), answer })
+                .try_send(Message { request: Arc::new(reserve_seat(id, "B1", None).map(Into::into)), answer })
                 .is_err();
             match full {
                 true => tokio::task::yield_now().await,

@@ -1,18 +1,20 @@
-//! Prometheus metrics of the shows that a process leads.
+//! Prometheus metrics of the journals that a process leads.
 
 pub mod losses;
 mod replicas;
 
-use prometheus::{
-    Histogram, HistogramOpts, IntCounter, IntCounterVec, IntGauge, IntGaugeVec, Opts, Registry,
-};
+use common::metrics::Registrar;
+use prometheus::{Histogram, IntCounter, IntCounterVec, IntGauge, IntGaugeVec, Registry};
 
 pub use replicas::ReplicaMetrics;
 
+/// The buckets for the duration of a commit.
+const COMMIT_SECONDS: &[f64] = &[0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 5.0];
+
 #[derive(Clone)]
 pub struct Metrics {
-    /// Shows led by this process now.
-    pub shows_active: IntGauge,
+    /// Journals led by this process now.
+    pub journals_active: IntGauge,
     /// Streams of seat-map events that are open.
     pub watchers: IntGauge,
     /// Streams that were ended because their reader fell too far behind.
@@ -27,8 +29,8 @@ pub struct Metrics {
     pub commands: Commands,
     /// Append statements, by result.
     pub journal_statements: IntCounterVec,
-    /// Shows whose entries went into one statement.
-    pub journal_batch_shows: Histogram,
+    /// Journals whose entries went into one statement.
+    pub journal_batch_size: Histogram,
     /// One append statement with its commit.
     pub journal_append_seconds: Histogram,
     /// Entries that were folded to lead a journal, to copy it or to take its snapshot.
@@ -59,13 +61,13 @@ pub struct SeatMaps {
     pub not_modified: IntCounter,
 }
 
-/// Shows led here, and their entries on the way to other regions.
+/// Journals led here, and their entries on the way to other regions.
 #[derive(Clone)]
 pub struct ReplicationMetrics {
     led: IntCounterVec,
     /// From the decision of a batch until a majority holds it.
     pub quorum_seconds: Histogram,
-    /// Entries of shows led here that a region is known to lack.
+    /// Entries of journals led here that a region is known to lack.
     pub lag: IntGaugeVec,
     /// 1 while the stream to a region is open.
     pub connected: IntGaugeVec,
@@ -73,7 +75,7 @@ pub struct ReplicationMetrics {
     pub dropped: IntCounter,
 }
 
-/// Why this process started to lead a show.
+/// Why this process started to lead a journal.
 #[derive(Clone, Copy, Debug)]
 pub enum LeadReason {
     Created,
@@ -86,70 +88,55 @@ pub enum LeadReason {
 }
 
 impl ReplicationMetrics {
-    fn new(registry: &Registry) -> prometheus::Result<Self> {
-        let led = Opts::new("marquee_shows_led_total", "Shows that this process started to lead, by reason.");
-        let led = IntCounterVec::new(led, &["reason"])?;
-        let quorum = HistogramOpts::new(
-            "marquee_quorum_wait_seconds",
-            "From the decision of a batch until a majority of the show's regions holds it.",
-        );
-        let buckets = vec![0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 5.0];
-        let quorum_seconds = Histogram::with_opts(quorum.buckets(buckets))?;
-        let of_peers = |name: &str, help: &str| IntGaugeVec::new(Opts::new(name, help), &["peer"]);
-        let lag = of_peers(
-            "marquee_replication_lag_entries",
-            "Entries of shows led here that a region is known to lack.",
-        )?;
-        let connected = of_peers("marquee_replication_connected", "1 while the stream to a region is open.")?;
-        let dropped = IntCounter::new(
-            "marquee_replication_dropped_total",
-            "Requests and answers that were dropped because a queue was full. They are repeated.",
-        )?;
-        registry.register(Box::new(led.clone()))?;
-        registry.register(Box::new(quorum_seconds.clone()))?;
-        registry.register(Box::new(lag.clone()))?;
-        registry.register(Box::new(connected.clone()))?;
-        registry.register(Box::new(dropped.clone()))?;
-        Ok(Self { led, quorum_seconds, lag, connected, dropped })
+    fn new(new: &Registrar) -> prometheus::Result<Self> {
+        Ok(Self {
+            led: new.counters(
+                "marquee_shows_led_total",
+                "Shows that this process started to lead, by reason.",
+                &["reason"],
+            )?,
+            quorum_seconds: new.histogram(
+                "marquee_quorum_wait_seconds",
+                "From the decision of a batch until a majority of the show's regions holds it.",
+                COMMIT_SECONDS,
+            )?,
+            lag: new.gauges(
+                "marquee_replication_lag_entries",
+                "Entries of shows led here that a region is known to lack.",
+                &["peer"],
+            )?,
+            connected: new.gauges(
+                "marquee_replication_connected",
+                "1 while the stream to a region is open.",
+                &["peer"],
+            )?,
+            dropped: new.counter(
+                "marquee_replication_dropped_total",
+                "Requests and answers that were dropped because a queue was full. They are repeated.",
+            )?,
+        })
     }
 }
 
 impl Metrics {
     pub fn new(registry: &Registry) -> prometheus::Result<Self> {
-        let counter = |name: &str, help: &str| -> prometheus::Result<IntCounterVec> {
-            let counter = IntCounterVec::new(Opts::new(name, help), &["result"])?;
-            registry.register(Box::new(counter.clone()))?;
-            Ok(counter)
-        };
-        let single = |name: &str, help: &str| -> prometheus::Result<IntCounter> {
-            let counter = IntCounter::new(name, help)?;
-            registry.register(Box::new(counter.clone()))?;
-            Ok(counter)
-        };
+        let new = Registrar(registry);
+        let counter = |name: &str, help: &str| new.counters(name, help, &["result"]);
         let commands = counter("marquee_show_commands_total", "Commands decided, by result.")?;
         let seat_maps = counter("marquee_seat_maps_total", "Seat maps answered, by result.")?;
-        let gauge = |name: &str, help: &str| -> prometheus::Result<IntGauge> {
-            let gauge = IntGauge::new(name, help)?;
-            registry.register(Box::new(gauge.clone()))?;
-            Ok(gauge)
-        };
-        let histogram = |name: &str, help: &str, buckets: Vec<f64>| -> prometheus::Result<Histogram> {
-            let histogram = Histogram::with_opts(HistogramOpts::new(name, help).buckets(buckets))?;
-            registry.register(Box::new(histogram.clone()))?;
-            Ok(histogram)
-        };
-        let halted = Opts::new("marquee_sales_halted", "1 for each reason why this process cannot sell.");
-        let sales_halted = IntGaugeVec::new(halted, &["reason"])?;
-        registry.register(Box::new(sales_halted.clone()))?;
         Ok(Self {
-            sales_halted,
-            shows_active: gauge("marquee_shows_active", "Shows led by this process now.")?,
-            watchers: gauge("marquee_seat_watchers", "Streams of seat-map events that are open.")?,
-            watchers_dropped: single(
+            sales_halted: new.gauges(
+                "marquee_sales_halted",
+                "1 for each reason why this process cannot sell.",
+                &["reason"],
+            )?,
+            journals_active: new.gauge("marquee_shows_active", "Shows led by this process now.")?,
+            watchers: new.gauge("marquee_seat_watchers", "Streams of seat-map events that are open.")?,
+            watchers_dropped: new.counter(
                 "marquee_seat_watchers_dropped_total",
                 "Streams that were ended because their reader fell too far behind.",
             )?,
-            seat_events: single(
+            seat_events: new.counter(
                 "marquee_seat_events_total",
                 "Seat-map events written, each once for all watchers of its show.",
             )?,
@@ -158,7 +145,7 @@ impl Metrics {
                 cached: seat_maps.with_label_values(&["cached"]),
                 not_modified: seat_maps.with_label_values(&["not_modified"]),
             },
-            replication: ReplicationMetrics::new(registry)?,
+            replication: ReplicationMetrics::new(&new)?,
             replicas: ReplicaMetrics::new(registry)?,
             commands: Commands {
                 done: commands.with_label_values(&["done"]),
@@ -168,22 +155,22 @@ impl Metrics {
                 failed: commands.with_label_values(&["failed"]),
             },
             journal_statements: counter("marquee_journal_statements_total", "Append statements, by result.")?,
-            journal_batch_shows: histogram(
+            journal_batch_size: new.histogram(
                 "marquee_journal_batch_shows",
                 "Shows whose entries went into one statement.",
-                vec![1.0, 2.0, 4.0, 8.0, 16.0, 32.0, 64.0, 128.0, 256.0],
+                &[1.0, 2.0, 4.0, 8.0, 16.0, 32.0, 64.0, 128.0, 256.0],
             )?,
-            journal_append_seconds: histogram(
+            journal_append_seconds: new.histogram(
                 "marquee_journal_append_duration_seconds",
                 "One append statement with its commit.",
-                vec![0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 5.0],
+                COMMIT_SECONDS,
             )?,
-            replayed_entries: single(
+            replayed_entries: new.counter(
                 "marquee_journal_replayed_entries_total",
                 "Entries that were folded to lead a journal, to copy it or to take its snapshot.",
             )?,
             snapshots: counter("marquee_journal_snapshots_total", "Snapshots of journals, by result.")?,
-            journal_strays: gauge(
+            journal_strays: new.gauge(
                 "marquee_journal_outside_years",
                 "1 while the journal has entries that no year's partition takes.",
             )?,

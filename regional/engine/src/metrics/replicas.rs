@@ -1,6 +1,7 @@
 //! Prometheus metrics of a region's replicas.
 
-use prometheus::{Histogram, HistogramOpts, IntCounterVec, IntGauge, IntGaugeVec, Opts, Registry};
+use common::metrics::Registrar;
+use prometheus::{Histogram, IntCounterVec, IntGauge, IntGaugeVec, Registry};
 use replication::{Answer, Kind, Unable};
 
 #[derive(Clone)]
@@ -23,30 +24,14 @@ pub struct ReplicaMetrics {
 
 impl ReplicaMetrics {
     pub fn new(registry: &Registry) -> prometheus::Result<Self> {
-        registry.register(Box::new(super::losses::COUNTER.clone()))?;
-        let counters = |name: &str, help: &str, label: &str| -> prometheus::Result<IntCounterVec> {
-            let counters = IntCounterVec::new(Opts::new(name, help), &[label])?;
-            registry.register(Box::new(counters.clone()))?;
-            Ok(counters)
-        };
-        let histogram = |name: &str, help: &str, buckets: Vec<f64>| -> prometheus::Result<Histogram> {
-            let histogram = Histogram::with_opts(HistogramOpts::new(name, help).buckets(buckets))?;
-            registry.register(Box::new(histogram.clone()))?;
-            Ok(histogram)
-        };
-        let gauge = |name: &str, help: &str| -> prometheus::Result<IntGauge> {
-            let gauge = IntGauge::new(name, help)?;
-            registry.register(Box::new(gauge.clone()))?;
-            Ok(gauge)
-        };
-        let behind = IntGaugeVec::new(
-            Opts::new(
-                "marquee_replicas_behind",
-                "Shows of which this region lacks entries, by the region that owns them.",
-            ),
+        let new = Registrar(registry);
+        new.register(super::losses::COUNTER.clone())?;
+        let counters = |name: &str, help: &str, label: &str| new.counters(name, help, &[label]);
+        let behind = new.gauges(
+            "marquee_replicas_behind",
+            "Shows of which this region lacks entries, by the region that owns them.",
             &["owner"],
         )?;
-        registry.register(Box::new(behind.clone()))?;
         Ok(Self {
             answers: counters("marquee_replica_answers_total", "Answers to leaders, by kind.", "answer")?,
             transactions: counters(
@@ -59,23 +44,24 @@ impl ReplicaMetrics {
                 "Rejected messages of other regions, by reason.",
                 "reason",
             )?,
-            transaction_requests: histogram(
+            transaction_requests: new.histogram(
                 "marquee_replica_transaction_requests",
                 "Requests that went into one transaction.",
-                vec![1.0, 2.0, 4.0, 8.0, 16.0, 32.0, 64.0, 128.0, 256.0, 512.0],
+                &[1.0, 2.0, 4.0, 8.0, 16.0, 32.0, 64.0, 128.0, 256.0, 512.0],
             )?,
-            transaction_seconds: histogram(
+            transaction_seconds: new.histogram(
                 "marquee_replica_transaction_duration_seconds",
                 "One transaction of replicas with its commit.",
-                vec![0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 5.0],
+                super::COMMIT_SECONDS,
             )?,
-            streams: gauge("marquee_replica_streams", "Streams of other regions' processes that are open.")?,
-            recovering: gauge(
+            streams: new
+                .gauge("marquee_replica_streams", "Streams of other regions' processes that are open.")?,
+            recovering: new.gauge(
                 "marquee_replicas_recovering",
                 "Shows whose replica waits for other regions to report what the store lost.",
             )?,
             behind,
-            copies: gauge(
+            copies: new.gauge(
                 "marquee_replica_copies",
                 "Shows of other regions that are kept in memory for readers.",
             )?,
@@ -99,8 +85,8 @@ impl ReplicaMetrics {
         self.answers.with_label_values(&[kind]).inc();
     }
 
-    pub fn behind(&self, owner: &str, shows: usize) {
-        self.behind.with_label_values(&[owner]).set(i64::try_from(shows).unwrap_or(i64::MAX));
+    pub fn behind(&self, owner: &str, journals: usize) {
+        self.behind.with_label_values(&[owner]).set(i64::try_from(journals).unwrap_or(i64::MAX));
     }
 
     /// None: the owner has not reported a number yet.

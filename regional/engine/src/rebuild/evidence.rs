@@ -1,7 +1,7 @@
 //! What a region's Postgres knows about the registry: its copy of the small records, the sessions that were used, and
 //! the ballots in the journals' heads.
 
-use common::ShowId;
+use common::JournalId;
 use deadpool_postgres::Pool;
 use raft::client::{Inventory, PlatformRecord, Rebuild, RegionRecord};
 use replication::Ballot;
@@ -21,7 +21,7 @@ SELECT coalesce(max(greatest(nullif(promised_epoch, $1), accepted_epoch)), 0),
 
 const ARCHIVED: i64 = Ballot::ARCHIVED.epoch.cast_signed();
 
-/// The registry without its shows and open sessions. It is stored, so a new field needs a default.
+/// The registry without its journals and open sessions. It is stored, so a new field needs a default.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct RegistryCopy {
     pub platform: PlatformRecord,
@@ -121,8 +121,11 @@ pub(super) struct SeenHead {
 }
 
 /// The next heads, as many as one call to the registry takes.
-pub(super) async fn heads(pool: &Pool, after: Option<ShowId>) -> anyhow::Result<Vec<(ShowId, SeenHead)>> {
-    let (after, limit) = (after.map(|show| show.0), i64::try_from(Rebuild::SHOWS_MAX)?);
+pub(super) async fn heads(
+    pool: &Pool,
+    after: Option<JournalId>,
+) -> anyhow::Result<Vec<(JournalId, SeenHead)>> {
+    let (after, limit) = (after.map(|journal| journal.0), i64::try_from(Rebuild::JOURNALS_MAX)?);
     let rows = pool.get().await?.query(HEADS, &[&after, &limit, &ARCHIVED]).await?;
     let head = |row: &tokio_postgres::Row| {
         let number = |column: &str| row.get::<_, i64>(column).unsigned_abs();
@@ -137,7 +140,7 @@ pub(super) async fn heads(pool: &Pool, after: Option<ShowId>) -> anyhow::Result<
             incarnation: number("incarnation"),
             is_archived: row.get("is_archived"),
         };
-        (ShowId(row.get("show_id")), head)
+        (JournalId(row.get("show_id")), head)
     };
     Ok(rows.iter().map(head).collect())
 }

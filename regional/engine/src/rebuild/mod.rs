@@ -16,7 +16,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 use common::tasks::Task;
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use deadpool_postgres::{Object, Pool};
 use raft::client::{Rebuild, RegistryClient};
 
@@ -59,7 +59,7 @@ pub async fn open_session(
 /// A journal that the registry lacks, or knows only in an earlier epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Unregistered {
-    pub show: ShowId,
+    pub journal: JournalId,
     pub epoch_in_store: u64,
     /// 0: the registry lacks the journal.
     pub epoch_in_registry: u64,
@@ -74,13 +74,13 @@ pub async fn unregistered(
     let (mut found, mut after) = (Vec::new(), None);
     while found.len() < limit {
         let heads = evidence::heads(pool, after).await?;
-        let shows: Vec<ShowId> = heads.iter().map(|(show, _)| *show).collect();
-        let Some(last) = shows.last() else { break };
+        let journals: Vec<JournalId> = heads.iter().map(|(journal, _)| *journal).collect();
+        let Some(last) = journals.last() else { break };
         after = Some(*last);
-        let Some(inventory) = registry.inventory(&shows).await? else { return Ok(None) };
-        for ((show, head), epoch_in_registry) in heads.into_iter().zip(inventory.epochs) {
+        let Some(inventory) = registry.inventory(&journals).await? else { return Ok(None) };
+        for ((journal, head), epoch_in_registry) in heads.into_iter().zip(inventory.epochs) {
             if epoch_in_registry < head.epoch {
-                found.push(Unregistered { show, epoch_in_store: head.epoch, epoch_in_registry });
+                found.push(Unregistered { journal, epoch_in_store: head.epoch, epoch_in_registry });
             }
         }
     }
@@ -104,23 +104,26 @@ pub async fn rebuild(
 ) -> anyhow::Result<Rebuilt> {
     let plan = begin(stores, configured, registry).await?;
     let step = || Rebuild { floor: plan.floor, ..Rebuild::default() };
-    let (mut journals, mut after) = (0, None);
+    let (mut count, mut after) = (0, None);
     loop {
-        let mut heads = BTreeMap::<ShowId, BTreeMap<RegionName, SeenHead>>::new();
+        let mut heads = BTreeMap::<JournalId, BTreeMap<RegionName, SeenHead>>::new();
         for (region, pool) in stores {
-            for (show, head) in evidence::heads(pool, after).await? {
-                heads.entry(show).or_default().insert(region.clone(), head);
+            for (journal, head) in evidence::heads(pool, after).await? {
+                heads.entry(journal).or_default().insert(region.clone(), head);
             }
         }
-        // Later shows may have further heads on the next page of a store.
-        let shows: Vec<_> =
-            heads.iter().take(Rebuild::SHOWS_MAX).map(|(show, of)| plan.show(*show, of)).collect();
-        let Some(last) = shows.last() else { break };
-        (journals, after) = (journals + shows.len(), Some(last.id));
-        registry.rebuild(Rebuild { shows, ..step() }).await?;
+        // Later journals may have further heads on the next page of a store.
+        let journals: Vec<_> = heads
+            .iter()
+            .take(Rebuild::JOURNALS_MAX)
+            .map(|(journal, of)| plan.journal(*journal, of))
+            .collect();
+        let Some(last) = journals.last() else { break };
+        (count, after) = (count + journals.len(), Some(last.id));
+        registry.rebuild(Rebuild { journals, ..step() }).await?;
     }
     registry.rebuild(Rebuild { is_last: true, ..step() }).await?;
-    Ok(Rebuilt { journals, epoch: plan.floor })
+    Ok(Rebuilt { journals: count, epoch: plan.floor })
 }
 
 /// Chooses the floor, records it in the stores, and restores the platform's version and regions.
@@ -204,9 +207,9 @@ impl Checker {
         }
         if with_journals
             && let Some(found) = unregistered(&self.pool, &self.registry, 1).await?
-            && let Some(Unregistered { show, epoch_in_store, .. }) = found.first()
+            && let Some(Unregistered { journal, epoch_in_store, .. }) = found.first()
         {
-            return Ok(Some(Behind(format!("epoch {epoch_in_store} of {show}"))));
+            return Ok(Some(Behind(format!("epoch {epoch_in_store} of {journal}"))));
         }
         // Before the first session the registry has no version yet.
         if inventory.last_session > 0 {

@@ -1,12 +1,12 @@
 //! Decides what a rebuilt registry contains. Pure.
 //!
-//! Invariant: each show's next leader must get a promise from a store with the highest log that was found, so nothing
+//! Invariant: each journal's next leader must get a promise from a store with the highest log that was found, so nothing
 //! that was acknowledged is replaced, even if the stores were restored to different times.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use common::{RegionName, ShowId};
-use raft::client::{PlatformRecord, RegionRecord, RegionState, ShowRecord};
+use common::{JournalId, RegionName};
+use raft::client::{JournalRecord, PlatformRecord, RegionRecord, RegionState};
 
 use super::evidence::{Evidence, Highest, SeenHead};
 
@@ -93,8 +93,8 @@ impl Plan {
         Ok(Self { floor, platform, regions, members, read })
     }
 
-    /// The record of a show, with the highest epoch in its `heads`.
-    pub fn show(&self, id: ShowId, heads: &BTreeMap<RegionName, SeenHead>) -> ShowRecord {
+    /// The record of a journal, with the highest epoch in its `heads`.
+    pub fn journal(&self, id: JournalId, heads: &BTreeMap<RegionName, SeenHead>) -> JournalRecord {
         let mut replicas: Vec<RegionName> = self
             .members
             .iter()
@@ -124,10 +124,10 @@ impl Plan {
         let owner = owners.find(|name| replicas.contains(name) && self.read.contains(name));
         let owner = owner.unwrap_or(&replicas[0]).clone();
         let epoch = heads.values().map(|head| head.epoch).max().unwrap_or(0);
-        ShowRecord { id, home: home.unwrap_or(&owner).clone(), owner, epoch, replicas, prior }
+        JournalRecord { id, home: home.unwrap_or(&owner).clone(), owner, epoch, replicas, prior }
     }
 
-    /// Whether a region that was added or given up lacks the show. The registry then adds it by a change of the replicas;
+    /// Whether a region that was added or given up lacks the journal. The registry then adds it by a change of the replicas;
     /// as a member from the start, it would complete a majority that knows nothing.
     fn has_yet_to_join(&self, name: &RegionName, head: Option<&SeenHead>) -> bool {
         let disowned = self.regions[name].disowned;
@@ -155,16 +155,16 @@ mod tests {
         Plan::new(&["eu", "us", "ap"].map(region), witnesses, 0)
     }
 
-    /// Owner, replicas and prior set of a show of `eu`, from the (epoch, number, incarnation) of each head.
+    /// Owner, replicas and prior set of a journal of `eu`, from the (epoch, number, incarnation) of each head.
     fn placed(plan: &Plan, heads: &[(&str, (u64, u64, u64))]) -> String {
         let head = |(epoch, seq, incarnation)| {
             let last = (Ballot { epoch, session: 1, attempt: 1 }, seq);
             SeenHead { epoch, last, incarnation, is_archived: false }
         };
         let heads = heads.iter().map(|(name, of)| (region(name), head(*of))).collect();
-        let show = plan.show(ShowId::new(&region("eu")), &heads);
+        let journal = plan.journal(JournalId::from(common::ShowId::new(&region("eu"))), &heads);
         let names = |set: &[RegionName]| set.iter().map(RegionName::as_str).collect::<Vec<_>>().join(",");
-        format!("{} of {} after {}", show.owner, names(&show.replicas), names(&show.prior))
+        format!("{} of {} after {}", journal.owner, names(&journal.replicas), names(&journal.prior))
     }
 
     #[test]

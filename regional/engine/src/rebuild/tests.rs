@@ -1,7 +1,7 @@
 //! Rebuilds with a real Postgres and real voters.
 
-use common::ShowId;
-use raft::client::ShowRecord;
+use common::JournalId;
+use raft::client::JournalRecord;
 
 use super::*;
 use crate::leaders::{CommandResult, LeaderError};
@@ -33,21 +33,23 @@ fn process(database: &Database, voter: &Voter, session: u64) -> Engine {
     })
 }
 
-async fn create(engine: &Engine) -> ShowId {
+async fn create(engine: &Engine) -> JournalId {
     let (show, group) = new_show();
-    engine.view.note(engine.registry.create_show(show, &region("eu")).await.unwrap());
+    let journal = show.into();
+    engine.view.note(engine.registry.create_journal(journal, &region("eu")).await.unwrap());
     engine.view.note_version(common::version::NEWEST);
     engine.leaders.create(show, group).await.unwrap();
-    show
+    journal
 }
 
-async fn sells(engine: &Engine, show: ShowId, seat: &str) -> Result<bool, LeaderError> {
+async fn sells(engine: &Engine, journal: JournalId, seat: &str) -> Result<bool, LeaderError> {
+    let show = common::ShowId::unchecked(journal);
     let (_, result) = engine.leaders.execute(show, reserve_seat(show, seat, None)).await?;
     Ok(matches!(result, CommandResult::Done { .. }))
 }
 
-async fn record(voter: &Voter, show: ShowId) -> ShowRecord {
-    voter.registry.get_show(show).await.unwrap().unwrap()
+async fn record(voter: &Voter, journal: JournalId) -> JournalRecord {
+    voter.registry.get_journal(journal).await.unwrap().unwrap()
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -55,15 +57,15 @@ async fn a_leader_from_before_the_loss_sells_no_seat_twice() {
     let (database, lost, empty) = (Database::start().await, Voter::start(), Voter::start());
     let first_session = open(&database, &lost).await.unwrap();
     let old = process(&database, &lost, first_session);
-    let show = create(&old).await;
-    assert!(sells(&old, show, "A1").await.unwrap());
+    let journal = create(&old).await;
+    assert!(sells(&old, journal, "A1").await.unwrap());
     assert!(checker(&database, &lost, &["eu"]).check(true).await.unwrap().is_none());
-    assert_eq!(record(&lost, show).await.epoch, 1, "a registry that lacks nothing is left alone");
+    assert_eq!(record(&lost, journal).await.epoch, 1, "a registry that lacks nothing is left alone");
 
     assert!(open(&database, &empty).await.unwrap_err().is::<Behind>());
-    let lacking = Unregistered { show, epoch_in_store: 1, epoch_in_registry: 0 };
+    let lacking = Unregistered { journal, epoch_in_store: 1, epoch_in_registry: 0 };
     assert_eq!(unregistered(&database.pool, &empty.registry, 9).await.unwrap(), Some(vec![lacking]));
-    let refused = sells(&process(&database, &empty, 99), show, "A2").await.unwrap_err();
+    let refused = sells(&process(&database, &empty, 99), journal, "A2").await.unwrap_err();
     let problem = format!("{:?}", common::Problem::from(refused));
     assert!(
         problem.contains("show-unavailable") && problem.contains("marquee rebuild-registry"),
@@ -77,24 +79,24 @@ async fn a_leader_from_before_the_loss_sells_no_seat_twice() {
         empty.registry.inventory(&[]).await.unwrap().unwrap().platform.version,
         common::version::NEWEST
     );
-    assert!(sells(&old, show, "A2").await.unwrap(), "the old leader has not noticed anything");
+    assert!(sells(&old, journal, "A2").await.unwrap(), "the old leader has not noticed anything");
     let session = open(&database, &empty).await.unwrap();
     assert!(session > first_session);
     let new = process(&database, &empty, session);
     for (seat, is_free) in [("A1", false), ("A2", false), ("A3", true)] {
-        assert_eq!(sells(&new, show, seat).await.unwrap(), is_free, "{seat}");
+        assert_eq!(sells(&new, journal, seat).await.unwrap(), is_free, "{seat}");
     }
     for seat in ["A3", "A4"] {
-        assert!(!sells(&old, show, seat).await.unwrap_or(false), "{seat}");
+        assert!(!sells(&old, journal, seat).await.unwrap_or(false), "{seat}");
     }
-    assert!(sells(&new, show, "A4").await.unwrap());
+    assert!(sells(&new, journal, "A4").await.unwrap());
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn an_older_copy_and_an_interrupted_rebuild_are_both_repaired() {
     let (database, present, older) = (Database::start().await, Voter::start(), Voter::start());
     let eu = region("eu");
-    // Both registries have the same history up to the first show.
+    // Both registries have the same history up to the first journal.
     let session = open(&database, &present).await.unwrap();
     wait_until("the same session", || async {
         announced("eu").open(&older.registry).await.unwrap() >= session
@@ -102,7 +104,7 @@ async fn an_older_copy_and_an_interrupted_rebuild_are_both_repaired() {
     .await;
     let engine = process(&database, &present, session);
     let known = create(&engine).await;
-    older.registry.create_show(known, &eu).await.unwrap();
+    older.registry.create_journal(known, &eu).await.unwrap();
     let later = create(&engine).await;
     assert!(sells(&engine, later, "A1").await.unwrap());
 
@@ -114,8 +116,8 @@ async fn an_older_copy_and_an_interrupted_rebuild_are_both_repaired() {
     let interrupted = begin(&stores, std::slice::from_ref(&eu), &older.registry).await.unwrap().floor;
     assert!(open(&database, &older).await.unwrap_err().is::<Behind>());
     assert!(checker(&database, &older, &["eu"]).check(false).await.unwrap().is_none());
-    for show in [known, later] {
-        assert!(record(&older, show).await.epoch > interrupted);
+    for journal in [known, later] {
+        assert!(record(&older, journal).await.epoch > interrupted);
     }
     let session = open(&database, &older).await.unwrap();
     assert!(session > interrupted);
@@ -126,7 +128,7 @@ async fn an_older_copy_and_an_interrupted_rebuild_are_both_repaired() {
 async fn a_store_of_an_earlier_release_is_enough() {
     let (database, voter) = (Database::start().await, Voter::start());
     let engine = crate::testing::start_engine(&database.url, 7);
-    let show = crate::testing::show(&engine).await;
+    let journal = crate::testing::show(&engine).await.into();
     // More than one page, with an archived head and the highest incarnation on the last.
     let more = "INSERT INTO show_head (show_id, promised_epoch, promised_session, promised_attempt)
                 SELECT gen_random_uuid(), 3, 5, 1 FROM generate_series(1, 600);
@@ -136,7 +138,7 @@ async fn a_store_of_an_earlier_release_is_enough() {
 
     assert!(open(&database, &voter).await.unwrap_err().to_string().contains("session 7"));
     assert!(checker(&database, &voter, &["eu"]).check(false).await.unwrap().is_none());
-    let inventory = voter.registry.inventory(&[show]).await.unwrap().unwrap();
+    let inventory = voter.registry.inventory(&[journal]).await.unwrap().unwrap();
     assert_eq!((inventory.platform.version, inventory.regions[0].incarnation), (2, 4));
     assert_eq!(inventory.epochs, [inventory.last_session]);
     assert_eq!(voter.registry.status().await.unwrap().shows, 602);

@@ -1,5 +1,5 @@
-//! The receiving side of a comparison ([`crate::compare`]): an owner sends the ends of its shows' journals, and this
-//! region answers with the shows whose journals lack entries here.
+//! The receiving side of a comparison ([`crate::compare`]): an owner sends the ends of its journals, and this
+//! region answers with the journals that lack entries here.
 
 use bytes::Bytes;
 use common::RegionName;
@@ -8,22 +8,22 @@ use tonic::{Status, Streaming};
 
 use super::proto;
 use super::wire::BadMessage;
-use crate::journal::{End, Journal};
+use crate::journal::{End, JournalStore};
 use crate::metrics::ReplicaMetrics;
 use crate::session::caught_up::CaughtUp;
 
-/// The maximum number of shows in one message.
+/// The maximum number of journals in one message.
 pub const PAGE: usize = 1_000;
 
 pub struct Comparison {
     pub by: RegionName,
-    pub journal: Journal,
+    pub store: JournalStore,
     pub caught_up: CaughtUp,
     pub metrics: ReplicaMetrics,
 }
 
 impl Comparison {
-    /// Answers each page with the shows that lack entries, and records their total number at the end.
+    /// Answers each page with the journals that lack entries, and records their total number at the end.
     pub async fn run(
         self,
         heads: Streaming<proto::Heads>,
@@ -54,10 +54,11 @@ impl Comparison {
             }
             let ends: Result<Vec<End>, BadMessage> = page.heads.into_iter().map(End::try_from).collect();
             let ends = ends.map_err(|bad| Status::invalid_argument(bad.to_string()))?;
-            let lacked = self.journal.lagging_shows(&ends).await;
+            let lacked = self.store.lagging_journals(&ends).await;
             let lacked = lacked.map_err(|error| Status::unavailable(error.to_string()))?;
             lacking += lacked.len();
-            let show_ids = lacked.iter().map(|show| Bytes::copy_from_slice(show.0.as_bytes())).collect();
+            let show_ids =
+                lacked.iter().map(|journal| Bytes::copy_from_slice(journal.0.as_bytes())).collect();
             let answer = proto::Lacking { show_ids };
             answers.send(Ok(answer)).await.map_err(|_| Status::cancelled("the peer closed the stream"))?;
         }

@@ -10,7 +10,7 @@ use std::sync::{Arc, Mutex, MutexGuard, RwLock};
 use std::time::Duration;
 
 use common::{RegionName, ShowId};
-use domain::Show;
+use domain::{Aggregate, JournalState, Show};
 use futures::future::BoxFuture;
 use http::HeaderMap;
 use raft::client::RegistryView;
@@ -21,7 +21,8 @@ use tokio_util::sync::CancellationToken;
 
 use super::commits::{Commits, Watched};
 use crate::headers::mark;
-use crate::journal::{Journal, JournalError};
+use crate::journal::{JournalError, JournalStore};
+use crate::leaders::View;
 use crate::metrics::Metrics;
 use crate::read_lease::ReadLease;
 use crate::seat_map::LiveSeatMap;
@@ -37,7 +38,7 @@ const IDLE: Duration = Duration::from_secs(60);
 /// The dependencies of [`Copies`].
 pub struct Deps {
     pub region: RegionName,
-    pub journal: Journal,
+    pub store: JournalStore,
     pub view: RegistryView,
     pub commits: Commits,
     pub metrics: Metrics,
@@ -70,7 +71,7 @@ impl Copy {
 
     /// Adds the headers of every response about the show.
     pub fn mark(&self, headers: &mut HeaderMap) {
-        mark(headers, self.seat_map.epoch, self.read(|show| show.last_at), false);
+        mark(headers, self.seat_map.epoch, self.read(|show| show.head.last_at), false);
     }
 }
 
@@ -83,7 +84,7 @@ impl Copies {
     pub fn of(&self, show: ShowId) -> BoxFuture<'_, Option<Arc<Copy>>> {
         Box::pin(async move {
             let Deps { region, view, .. } = &self.0.deps;
-            let record = view.show(show)?;
+            let record = view.journal(show.into())?;
             if record.owner == *region || !record.replicas.contains(region) {
                 return None;
             }
@@ -93,7 +94,7 @@ impl Copies {
 
     /// The copy of any show whose journal is in this store, including one that this region owns and cannot lead.
     pub async fn kept(&self, show: ShowId) -> Option<Arc<Copy>> {
-        if show.holds_records() {
+        if !Show::exists_in(show.into()) {
             return None;
         }
         let slot = self.0.slots().entry(show).or_default().clone();
@@ -117,16 +118,17 @@ impl Copies {
 impl Inner {
     /// Subscribes before the first read, so that no change is missed in between.
     async fn begin(self: Arc<Self>, show: ShowId) -> Result<Arc<Copy>, JournalError> {
-        let Deps { journal, commits, metrics, .. } = &self.deps;
-        let watched = commits.watch(show);
-        let head = journal.head(show).await?.filter(|head| head.committed > 0);
+        let Deps { store, commits, metrics, .. } = &self.deps;
+        let watched = commits.watch(show.into());
+        let head = store.head(show.into()).await?.filter(|head| head.committed > 0);
         let head = head.ok_or(JournalError::Unknown)?;
         if head.promised == Ballot::ARCHIVED {
             return Err(JournalError::Archived);
         }
-        let state = journal.fold_on(show, None, head.committed).await?.ok_or(JournalError::Unknown)?;
-        let epoch = journal.entry(show, head.committed).await?.ballot.epoch;
-        let seat_map = LiveSeatMap::new(epoch, state.seq, &state, ReadLease::never(), metrics.clone());
+        let state = store.state_at(show.into(), None, head.committed).await?;
+        let state = state.and_then(JournalState::into_show).ok_or(JournalError::Unknown)?;
+        let epoch = store.entry(show.into(), head.committed).await?.ballot.epoch;
+        let seat_map = LiveSeatMap::new(epoch, state.head.seq, &state, ReadLease::never(), metrics.clone());
         let (state, used) = (RwLock::new(state), AtomicBool::new(true));
         let copy = Arc::new(Copy { seat_map, state, used });
         metrics.replicas.copies.inc();
@@ -186,20 +188,20 @@ impl Inner {
     /// region has no other process that could receive the entries.
     fn is_notified_of_all(&self, show: ShowId) -> bool {
         let Deps { region, view, .. } = &self.deps;
-        let of_others = view.show(show).is_some_and(|record| record.owner != *region);
+        let of_others = view.journal(show.into()).is_some_and(|record| record.owner != *region);
         of_others && view.sessions().iter().filter(|session| session.region == *region).count() <= 1
     }
 
     /// Applies the new committed entries. Returns false if they belong to a later epoch, which needs a new copy.
     async fn apply_new_entries(&self, copy: &Copy) -> Result<bool, JournalError> {
-        let (show, after) = (copy.seat_map.show, copy.read(|show| show.seq));
-        for entry in self.deps.journal.committed_after(show, after).await? {
+        let (journal, after) = (copy.seat_map.show.into(), copy.read(|show| show.head.seq));
+        for entry in self.deps.store.committed_after(journal, after).await? {
             if entry.ballot.epoch != copy.seat_map.epoch {
                 return Ok(false);
             }
             let mut state = copy.state.write().expect("never poisoned");
             let applied = state.apply(entry.seq, &entry.groups);
-            applied.map_err(|why| JournalError::Corrupt { show, seq: entry.seq, why })?;
+            applied.map_err(|why| JournalError::Corrupt { journal, seq: entry.seq, why })?;
         }
         copy.read(|state| copy.seat_map.publish(state));
         Ok(true)

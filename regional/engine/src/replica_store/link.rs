@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use common::tls::{Tls, endpoint, names};
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;
 use tonic::Streaming;
@@ -76,9 +76,9 @@ async fn open_with(
 }
 
 impl Sending {
-    pub async fn send(&self, requests: Vec<(ShowId, Request)>) -> anyhow::Result<()> {
+    pub async fn send(&self, requests: Vec<(JournalId, Request)>) -> anyhow::Result<()> {
         let mut requests =
-            requests.into_iter().map(|(show, request)| wire::show_request(show, request)).peekable();
+            requests.into_iter().map(|(journal, request)| wire::journal_request(journal, request)).peekable();
         while requests.peek().is_some() {
             let requests = requests.by_ref().take(MESSAGE_PARTS_MAX).collect();
             self.requests.send(proto::Requests { hello: None, requests }).await?;
@@ -94,7 +94,7 @@ impl Sending {
 
 impl Receiving {
     /// Waits for the next answers. Fails when the connection ends.
-    pub async fn next(&mut self) -> anyhow::Result<Vec<(ShowId, Reply)>> {
+    pub async fn next(&mut self) -> anyhow::Result<Vec<(JournalId, Reply)>> {
         let message = self.answers.message().await?.ok_or_else(|| anyhow::anyhow!("the stream ended"))?;
         if let Some(store) = message.store {
             self.store = Some(store.into());

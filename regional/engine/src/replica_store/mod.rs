@@ -1,4 +1,4 @@
-//! This region's replicas of shows' journals, around the pure rules of [`replication`]: the messages ([`wire`]), the
+//! This region's replicas of journals, around the pure rules of [`replication`]: the messages ([`wire`]), the
 //! server for other regions' leaders ([`server`]), the replicas in Postgres ([`store`]), their [`recovery`], and
 //! read-only [`copies`]. It also has the leaders' connections to other regions ([`peers`]).
 //!

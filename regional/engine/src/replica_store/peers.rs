@@ -1,5 +1,5 @@
 //! The leaders' connections to other regions: one stream to one live process of each region carries the requests of all
-//! shows. Answers are routed back to the leader of their show.
+//! journals. Answers are routed back to the leader of their journal.
 //!
 //! Invariant: sending never blocks. A request is dropped if the queue is full or the region is not connected, because
 //! leaders repeat unanswered requests. So a slow region delays neither other regions nor the leaders.
@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use common::backoff::Backoff;
 use common::tls::{Tls, endpoint, names};
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use prometheus::IntGauge;
 use raft::client::RegistryView;
 use replication::Kind;
@@ -45,7 +45,7 @@ const FIRST_PAUSE: Duration = Duration::from_millis(50);
 const LONGEST_PAUSE: Duration = Duration::from_secs(1);
 const BACKOFF: Backoff = Backoff::new(FIRST_PAUSE, LONGEST_PAUSE);
 
-/// An event for the leader of a show.
+/// An event for the leader of a journal.
 #[derive(Debug)]
 pub enum PeerEvent {
     Answer {
@@ -55,7 +55,7 @@ pub enum PeerEvent {
     },
     /// This region's own store did not answer.
     OwnSilent(String),
-    /// The registry's record of the show has changed.
+    /// The registry's record of the journal has changed.
     News { epoch: u64, has_prior: bool },
     /// The registry has ended this process's session.
     SessionGone,
@@ -77,7 +77,7 @@ struct Inner {
     tls: Tls,
     metrics: Metrics,
     stop: CancellationToken,
-    routes: Mutex<HashMap<ShowId, Listener>>,
+    routes: Mutex<HashMap<JournalId, Listener>>,
     lanes: Mutex<HashMap<RegionName, Arc<Lane>>>,
     /// Notified when a region is connected again.
     reached: Notify,
@@ -89,18 +89,18 @@ struct Listener {
     has_prior: bool,
 }
 
-/// A leader's subscription to answers and events for its show, which ends when the value is dropped.
+/// A leader's subscription to answers and events for its journal, which ends when the value is dropped.
 pub struct Route {
     peers: Peers,
-    show: ShowId,
+    journal: JournalId,
     inbox: mpsc::Sender<PeerEvent>,
-    /// This show's last contribution to each region's lag metric.
+    /// This journal's last contribution to each region's lag metric.
     lags: HashMap<RegionName, (IntGauge, i64)>,
 }
 
 struct Lane {
     to: RegionName,
-    queue: mpsc::Sender<(ShowId, Request)>,
+    queue: mpsc::Sender<(JournalId, Request)>,
     queued_bytes: AtomicUsize,
     reachable: AtomicBool,
     /// Notified after a change of the registry, which may contain a new URL.
@@ -143,24 +143,29 @@ impl Peers {
         }))
     }
 
-    /// Subscribes an attempt to lead `show` to answers and events. Replaces the subscription of the attempt before.
-    pub fn route(&self, show: ShowId, epoch: u64, has_prior: bool) -> (Route, mpsc::Receiver<PeerEvent>) {
+    /// Subscribes an attempt to lead `journal` to answers and events. Replaces the subscription of the attempt before.
+    pub fn route(
+        &self,
+        journal: JournalId,
+        epoch: u64,
+        has_prior: bool,
+    ) -> (Route, mpsc::Receiver<PeerEvent>) {
         let (inbox, events) = mpsc::channel(INBOX);
         let listener = Listener { inbox: inbox.clone(), epoch, has_prior };
-        self.routes().insert(show, listener);
-        (Route { peers: self.clone(), show, inbox, lags: HashMap::new() }, events)
+        self.routes().insert(journal, listener);
+        (Route { peers: self.clone(), journal, inbox, lags: HashMap::new() }, events)
     }
 
     /// Queues a request, or drops it if the region is not connected or the queue is full. Leaders repeat unanswered
     /// requests, and send everything again after [`PeerEvent::Reachable`].
-    pub fn send(&self, to: &RegionName, show: ShowId, request: Request) {
+    pub fn send(&self, to: &RegionName, journal: JournalId, request: Request) {
         let lane = self.lane(to);
         if !lane.is_reachable() {
             return;
         }
         let weight = weight(&request);
         let queued = lane.queued_bytes.fetch_add(weight, Ordering::Relaxed);
-        if queued + weight > QUEUE_BYTES || lane.queue.try_send((show, request)).is_err() {
+        if queued + weight > QUEUE_BYTES || lane.queue.try_send((journal, request)).is_err() {
             lane.queued_bytes.fetch_sub(weight, Ordering::Relaxed);
             self.0.metrics.replication.dropped.inc();
         }
@@ -178,12 +183,12 @@ impl Peers {
         self.lanes().get(region).is_some_and(|lane| lane.is_reachable())
     }
 
-    /// Sends changes of the registry's records to the leaders. `record` returns a show's epoch, and whether a change
+    /// Sends changes of the registry's records to the leaders. `record` returns a journal's epoch, and whether a change
     /// of its replicas is in progress. Returns true if an inbox was full, so that the call must be repeated.
-    pub fn notify_records(&self, record: impl Fn(ShowId) -> Option<(u64, bool)>) -> bool {
+    pub fn notify_records(&self, record: impl Fn(JournalId) -> Option<(u64, bool)>) -> bool {
         let mut missed = false;
-        for (show, listener) in self.routes().iter_mut() {
-            let Some((epoch, has_prior)) = record(*show) else { continue };
+        for (journal, listener) in self.routes().iter_mut() {
+            let Some((epoch, has_prior)) = record(*journal) else { continue };
             if (epoch, has_prior) == (listener.epoch, listener.has_prior) || epoch < listener.epoch {
                 continue;
             }
@@ -227,8 +232,8 @@ impl Peers {
             .clone()
     }
 
-    fn answered(&self, from: &RegionName, show: ShowId, reply: Reply) {
-        let inbox = self.routes().get(&show).map(|listener| listener.inbox.clone());
+    fn answered(&self, from: &RegionName, journal: JournalId, reply: Reply) {
+        let inbox = self.routes().get(&journal).map(|listener| listener.inbox.clone());
         if let Some(inbox) = inbox
             && inbox.try_send(PeerEvent::Answer { from: from.clone(), reply: Box::new(reply) }).is_err()
         {
@@ -249,7 +254,7 @@ impl Peers {
         }
     }
 
-    fn routes(&self) -> MutexGuard<'_, HashMap<ShowId, Listener>> {
+    fn routes(&self) -> MutexGuard<'_, HashMap<JournalId, Listener>> {
         self.0.routes.lock().expect("no code panics while holding it")
     }
 
@@ -263,7 +268,7 @@ impl Route {
         self.inbox.clone()
     }
 
-    /// Updates the region's lag metric with the number of entries that it lacks of this show.
+    /// Updates the region's lag metric with the number of entries that it lacks of this journal.
     pub fn lags(&mut self, region: &RegionName, entries: u64) {
         let entries = i64::try_from(entries).unwrap_or(i64::MAX);
         if let Some((gauge, counted)) = self.lags.get_mut(region) {
@@ -283,8 +288,8 @@ impl Drop for Route {
             gauge.sub(*counted);
         }
         let mut routes = self.peers.routes();
-        if routes.get(&self.show).is_some_and(|listener| listener.inbox.same_channel(&self.inbox)) {
-            routes.remove(&self.show);
+        if routes.get(&self.journal).is_some_and(|listener| listener.inbox.same_channel(&self.inbox)) {
+            routes.remove(&self.journal);
         }
     }
 }
@@ -312,7 +317,7 @@ impl Lane {
     }
 
     /// Drops the requests queued for the connection before.
-    fn drain(&self, waiting: &mut mpsc::Receiver<(ShowId, Request)>) {
+    fn drain(&self, waiting: &mut mpsc::Receiver<(JournalId, Request)>) {
         while let Ok((_, request)) = waiting.try_recv() {
             self.queued_bytes.fetch_sub(weight(&request), Ordering::Relaxed);
         }
@@ -329,7 +334,7 @@ fn weight(request: &Request) -> usize {
 }
 
 /// Keeps one stream to a region until the process stops.
-async fn run(peers: Peers, lane: Arc<Lane>, mut waiting: mpsc::Receiver<(ShowId, Request)>) {
+async fn run(peers: Peers, lane: Arc<Lane>, mut waiting: mpsc::Receiver<(JournalId, Request)>) {
     let inner = &peers.0;
     let up = inner.metrics.replication.connected.with_label_values(&[lane.to.as_str()]);
     let (mut turn, mut failures) = (0_usize, 1_u32);
@@ -380,7 +385,7 @@ async fn exchange(
     peers: &Peers,
     lane: &Lane,
     url: &str,
-    waiting: &mut mpsc::Receiver<(ShowId, Request)>,
+    waiting: &mut mpsc::Receiver<(JournalId, Request)>,
     up: &IntGauge,
 ) -> Ended {
     let opened = timeout(CONNECT * 2, open(peers, lane, url)).await.unwrap_or(Err(Ended::Silent));
@@ -409,7 +414,7 @@ async fn exchange(
                 }
                 for answer in message.answers {
                     match wire::reply(answer) {
-                        Ok((show, reply)) => peers.answered(&lane.to, show, reply),
+                        Ok((journal, reply)) => peers.answered(&lane.to, journal, reply),
                         Err(why) => return why.into(),
                     }
                 }
@@ -455,7 +460,7 @@ async fn open(peers: &Peers, lane: &Lane, url: &str) -> Result<Opened, Ended> {
 /// Sends the queued requests, as many as fit into each message. Ends when the peer accepts no more messages.
 async fn send_on(
     lane: &Lane,
-    waiting: &mut mpsc::Receiver<(ShowId, Request)>,
+    waiting: &mut mpsc::Receiver<(JournalId, Request)>,
     requests: &mpsc::Sender<proto::Requests>,
 ) -> Ended {
     let mut held = None;
@@ -471,15 +476,15 @@ async fn send_on(
         tokio::task::yield_now().await;
         let (mut bytes, mut parts) = (0, Vec::new());
         let mut next = Some(first);
-        while let Some((show, request)) = next {
+        while let Some((journal, request)) = next {
             let weight = weight(&request);
             if !parts.is_empty() && bytes + weight > MESSAGE_BYTES_AIM {
-                held = Some((show, request));
+                held = Some((journal, request));
                 break;
             }
             bytes += weight;
             lane.queued_bytes.fetch_sub(weight, Ordering::Relaxed);
-            parts.push(wire::show_request(show, request));
+            parts.push(wire::journal_request(journal, request));
             next = if parts.len() < MESSAGE_PARTS_MAX { waiting.try_recv().ok() } else { None };
         }
         let message = proto::Requests { requests: parts, ..proto::Requests::default() };

@@ -1,7 +1,7 @@
-//! Recovers replicas after their store lost its latest entries (R5): drives [`replication::Recovery`] for many shows at
+//! Recovers replicas after their store lost its latest entries (R5): drives [`replication::Recovery`] for many journals at
 //! once, over links to the other regions. [`replication::Recovery`] decides; this module only carries the messages.
 //!
-//! Invariants: a show's record is read linearizably, after the store's incarnation is known. A replica that has
+//! Invariants: a journal's record is read linearizably, after the store's incarnation is known. A replica that has
 //! recovered already is never restored again: the store checks that in the transaction that restores.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use common::backoff::Backoff;
 use common::tls::Tls;
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use deadpool_postgres::Pool;
 use raft::client::{RegistryClient, RegistryView};
 use replication::{Alone, Ballot, Recovery, RecoveryEffect, Restore, Strict, Term};
@@ -23,12 +23,12 @@ use super::link::{self, Sending};
 use super::wire::Hello;
 use super::{Answer, Append, Head, Regional, ReplicaStore, Reply, Request};
 use crate::halts::{Halt, Halts};
-use crate::journal::Journal;
+use crate::journal::JournalStore;
 use crate::session::Session;
 use crate::session::caught_up::CaughtUp;
 use crate::session::guard::Guard;
 
-/// The number of shows that recover at once.
+/// The number of journals that recover at once.
 const AT_ONCE: usize = 64;
 
 /// How often the driver checks for unanswered requests, and the first pause before a repeat.
@@ -36,7 +36,7 @@ const REPEAT: Duration = Duration::from_millis(500);
 /// The pauses between the repeats of a request. They grow because a busy region answers late,
 /// and a constant rate would keep it busy with requests that it has answered already.
 const REPEATS: Backoff = Backoff::new(REPEAT, Duration::from_secs(4));
-/// A recovery without progress restarts after this time, because the registry may have changed the show meanwhile.
+/// A recovery without progress restarts after this time, because the registry may have changed the journal meanwhile.
 const PATIENCE: Duration = Duration::from_secs(10);
 
 /// How often the whole store is searched for replicas to recover.
@@ -46,9 +46,9 @@ const PAGE: i64 = 1_000;
 /// The registry's data that a recovery needs.
 #[async_trait::async_trait]
 pub trait Records: Send + Sync + 'static {
-    /// The show's term with the present epoch, from a linearizable read. `None`: this region has no replica of the
-    /// show.
-    async fn term(&self, show: ShowId) -> anyhow::Result<Option<Term<Regional>>>;
+    /// The journal's term with the present epoch, from a linearizable read. `None`: this region has no replica of the
+    /// journal.
+    async fn term(&self, journal: JournalId) -> anyhow::Result<Option<Term<Regional>>>;
 
     /// The replication URLs of a region's processes.
     fn processes(&self, region: &RegionName) -> Vec<String>;
@@ -67,8 +67,8 @@ pub struct ByRegistry {
 
 #[async_trait::async_trait]
 impl Records for ByRegistry {
-    async fn term(&self, show: ShowId) -> anyhow::Result<Option<Term<Regional>>> {
-        let Some(record) = self.registry.get_show(show).await? else { return Ok(None) };
+    async fn term(&self, journal: JournalId) -> anyhow::Result<Option<Term<Regional>>> {
+        let Some(record) = self.registry.get_journal(journal).await? else { return Ok(None) };
         let (replicas, prior) = (record.replicas.into_iter(), record.prior.into_iter());
         let (replicas, prior): (BTreeSet<RegionName>, BTreeSet<RegionName>) =
             (replicas.collect(), prior.collect());
@@ -109,17 +109,17 @@ pub struct Deps {
 
 struct Driver {
     deps: Arc<Deps>,
-    /// Shows whose record and head are being read, and the channel for the result.
-    starting: BTreeSet<ShowId>,
-    known: mpsc::Sender<(ShowId, anyhow::Result<Option<RecoveryInput>>)>,
-    active: HashMap<ShowId, Active>,
-    links: HashMap<RegionName, mpsc::Sender<(ShowId, Request)>>,
+    /// Journals whose record and head are being read, and the channel for the result.
+    starting: BTreeSet<JournalId>,
+    known: mpsc::Sender<(JournalId, anyhow::Result<Option<RecoveryInput>>)>,
+    active: HashMap<JournalId, Active>,
+    links: HashMap<RegionName, mpsc::Sender<(JournalId, Request)>>,
     peer_replies: mpsc::Sender<PeerReply>,
-    /// Shows that are being restored in this region's store, and the channel for the outcome.
-    restoring: BTreeSet<ShowId>,
-    restored: mpsc::Sender<(ShowId, Option<Answer>)>,
-    /// Shows of which no other region has a replica. Each is logged once.
-    alone: BTreeSet<ShowId>,
+    /// Journals that are being restored in this region's store, and the channel for the outcome.
+    restoring: BTreeSet<JournalId>,
+    restored: mpsc::Sender<(JournalId, Option<Answer>)>,
+    /// Journals of which no other region has a replica. Each is logged once.
+    alone: BTreeSet<JournalId>,
 }
 
 struct RecoveryInput {
@@ -159,9 +159,9 @@ impl Active {
     }
 }
 
-type PeerReply = (RegionName, ShowId, Reply);
+type PeerReply = (RegionName, JournalId, Reply);
 
-/// Records an operator's declaration that this store is complete for shows of which no other region has a replica.
+/// Records an operator's declaration that this store is complete for journals of which no other region has a replica.
 pub async fn accept(pool: &Pool) -> anyhow::Result<()> {
     let declare = "INSERT INTO store_accepted DEFAULT VALUES
                    ON CONFLICT (one) DO UPDATE SET accepted_at = now(), incarnation = NULL";
@@ -192,9 +192,9 @@ pub async fn run(deps: Deps) {
     loop {
         tokio::select! {
             () = stop.cancelled() => return,
-            Some((from, show, reply)) = answers.recv() => driver.answered(&from, show, reply).await,
-            Some((show, answer)) = outcomes.recv() => driver.restored(show, answer),
-            Some((show, known)) = begins.recv() => driver.start_known(show, known).await,
+            Some((from, journal, reply)) = answers.recv() => driver.answered(&from, journal, reply).await,
+            Some((journal, answer)) = outcomes.recv() => driver.restored(journal, answer),
+            Some((journal, known)) = begins.recv() => driver.start_known(journal, known).await,
             () = wanted.notified() => {}
             _ = repeat.tick() => driver.repeat().await,
             _ = sweep.tick() => {
@@ -220,7 +220,7 @@ pub async fn run(deps: Deps) {
 }
 
 impl Driver {
-    /// Queues the shows that have not recovered in the present incarnation. Skips archived shows, and those of which
+    /// Queues the journals that have not recovered in the present incarnation. Skips archived journals, and those of which
     /// this region is no longer a replica.
     async fn sweep(&mut self) -> anyhow::Result<()> {
         let incarnation = self.deps.records.incarnation();
@@ -231,118 +231,121 @@ impl Driver {
             self.alone.clear();
         }
         let known = self.active.keys().chain(&self.starting).chain(&self.restoring).chain(&self.alone);
-        let known: Vec<ShowId> = known.copied().collect();
-        let journal = Journal::new(self.deps.pool.clone());
-        let (mut after, mut found) = (ShowId(Uuid::nil()), 0);
+        let known: Vec<JournalId> = known.copied().collect();
+        let store = JournalStore::new(self.deps.pool.clone());
+        let (mut after, mut found) = (JournalId(Uuid::nil()), 0);
         while found < PAGE {
-            let shows = journal.unrecovered_shows(after, incarnation, &known, PAGE).await?;
-            let Some(last) = shows.last() else { break };
+            let journals = store.unrecovered_journals(after, incarnation, &known, PAGE).await?;
+            let Some(last) = journals.last() else { break };
             after = *last;
-            for show in shows.into_iter().filter(|show| self.deps.store.standing(*show).member) {
-                self.deps.store.wanted().add(show);
+            for journal in journals.into_iter().filter(|journal| self.deps.store.standing(*journal).member) {
+                self.deps.store.wanted().add(journal);
                 found += 1;
             }
         }
         Ok(())
     }
 
-    /// Starts queued recoveries up to [`AT_ONCE`]. Other tasks read the shows' records, so that this one is not
+    /// Starts queued recoveries up to [`AT_ONCE`]. Other tasks read the journals' records, so that this one is not
     /// blocked.
     fn begin(&mut self) {
         while self.starting.len() + self.active.len() + self.restoring.len() < AT_ONCE
-            && let Some(show) = self.deps.store.wanted().take()
+            && let Some(journal) = self.deps.store.wanted().take()
         {
             let under_way = [&self.starting, &self.restoring, &self.alone];
-            // The sweep queues the shows in `alone` again after an operator has accepted the store.
-            if self.active.contains_key(&show) || under_way.iter().any(|shows| shows.contains(&show)) {
+            // The sweep queues the journals in `alone` again after an operator has accepted the store.
+            if self.active.contains_key(&journal)
+                || under_way.iter().any(|journals| journals.contains(&journal))
+            {
                 continue;
             }
-            self.starting.insert(show);
+            self.starting.insert(journal);
             let (deps, known) = (self.deps.clone(), self.known.clone());
             tokio::spawn(async move {
-                let read = read_known(&deps, show).await;
-                let _ = known.send((show, read)).await;
+                let read = read_known(&deps, journal).await;
+                let _ = known.send((journal, read)).await;
             });
         }
     }
 
-    async fn start_known(&mut self, show: ShowId, known: anyhow::Result<Option<RecoveryInput>>) {
-        self.starting.remove(&show);
+    async fn start_known(&mut self, journal: JournalId, known: anyhow::Result<Option<RecoveryInput>>) {
+        self.starting.remove(&journal);
         let started = match known {
-            Ok(Some(known)) => self.start(show, known).await,
+            Ok(Some(known)) => self.start(journal, known).await,
             Ok(None) => Ok(()),
             Err(error) => Err(error),
         };
         if let Err(error) = started {
-            // The next sweep or the next request queues the show again.
-            tracing::warn!(%show, error = %format!("{error:#}"), "cannot start a recovery");
+            // The next sweep or the next request queues the journal again.
+            tracing::warn!(show = %journal, error = %format!("{error:#}"), "cannot start a recovery");
         }
     }
 
-    async fn start(&mut self, show: ShowId, known: RecoveryInput) -> anyhow::Result<()> {
+    async fn start(&mut self, journal: JournalId, known: RecoveryInput) -> anyhow::Result<()> {
         let RecoveryInput { incarnation, term, own } = known;
         let (epoch, last) = (term.ballot.epoch, own.last.clone());
         match Recovery::start(Strict, term, own) {
             Ok((recovery, effects)) => {
-                tracing::debug!(%show, epoch, "started a recovery");
-                self.active.insert(show, Active::new(recovery));
-                self.execute_all(show, effects).await;
+                tracing::debug!(show = %journal, epoch, "started a recovery");
+                self.active.insert(journal, Active::new(recovery));
+                self.execute_all(journal, effects).await;
             }
             Err(Alone) if is_accepted(&self.deps.pool, incarnation).await? => {
                 let ballot = Ballot { epoch, session: 0, attempt: 0 }.max(last.ballot);
                 let append = Append::nothing(ballot, last);
-                self.execute_all(show, vec![RecoveryEffect::Restore(Restore { append, incarnation })]).await;
+                self.execute_all(journal, vec![RecoveryEffect::Restore(Restore { append, incarnation })])
+                    .await;
             }
             Err(Alone) => {
-                if self.alone.insert(show) {
-                    tracing::error!(%show, "no other region has a replica; the show stays read-only until `marquee accept-store`");
+                if self.alone.insert(journal) {
+                    tracing::error!(show = %journal, "no other region has a replica; the show stays read-only until `marquee accept-store`");
                 }
             }
         }
         Ok(())
     }
 
-    async fn answered(&mut self, from: &RegionName, show: ShowId, reply: Reply) {
-        let Some(active) = self.active.get_mut(&show) else { return };
+    async fn answered(&mut self, from: &RegionName, journal: JournalId, reply: Reply) {
+        let Some(active) = self.active.get_mut(&journal) else { return };
         let effects = active.recovery.answered(from, reply);
         if !effects.is_empty() {
             active.progressed();
         }
-        self.execute_all(show, effects).await;
+        self.execute_all(journal, effects).await;
     }
 
     async fn repeat(&mut self) {
         self.links.retain(|_, link| !link.is_closed());
-        let shows: Vec<ShowId> = self.active.keys().copied().collect();
-        for show in shows {
-            let Some(active) = self.active.get_mut(&show) else { continue };
+        let journals: Vec<JournalId> = self.active.keys().copied().collect();
+        for journal in journals {
+            let Some(active) = self.active.get_mut(&journal) else { continue };
             if active.progress.elapsed() > PATIENCE {
-                self.active.remove(&show);
-                self.deps.store.wanted().add(show);
+                self.active.remove(&journal);
+                self.deps.store.wanted().add(journal);
                 continue;
             }
             if !active.is_due(Instant::now()) {
                 continue;
             }
             let effects = active.recovery.resend();
-            self.execute_all(show, effects).await;
+            self.execute_all(journal, effects).await;
         }
     }
 
-    async fn execute_all(&mut self, show: ShowId, effects: Vec<RecoveryEffect<Regional>>) {
+    async fn execute_all(&mut self, journal: JournalId, effects: Vec<RecoveryEffect<Regional>>) {
         for effect in effects {
             match effect {
-                RecoveryEffect::Send { to, request } => self.send(&to, show, request),
+                RecoveryEffect::Send { to, request } => self.send(&to, journal, request),
                 // The next repeat sends the requests again.
                 RecoveryEffect::Again => {}
-                // Restores in a separate task, so that one transaction can restore many shows.
+                // Restores in a separate task, so that one transaction can restore many journals.
                 RecoveryEffect::Restore(restore) => {
                     let (store, restored) = (self.deps.store.clone(), self.restored.clone());
-                    self.active.remove(&show);
-                    self.restoring.insert(show);
+                    self.active.remove(&journal);
+                    self.restoring.insert(journal);
                     tokio::spawn(async move {
-                        let result = store.restore(show, restore).await;
-                        let _ = restored.send((show, result.map(|result| result.reply.answer))).await;
+                        let result = store.restore(journal, restore).await;
+                        let _ = restored.send((journal, result.map(|result| result.reply.answer))).await;
                     });
                     return;
                 }
@@ -350,19 +353,21 @@ impl Driver {
         }
     }
 
-    fn restored(&mut self, show: ShowId, answer: Option<Answer>) {
-        self.restoring.remove(&show);
+    fn restored(&mut self, journal: JournalId, answer: Option<Answer>) {
+        self.restoring.remove(&journal);
         match answer {
-            Some(Answer::Appended { upto, .. }) => tracing::info!(%show, upto, "recovered a replica"),
+            Some(Answer::Appended { upto, .. }) => {
+                tracing::info!(show = %journal, upto, "recovered a replica")
+            }
             other => {
-                tracing::warn!(%show, ?other, "cannot restore a replica");
-                self.deps.store.wanted().add(show);
+                tracing::warn!(show = %journal, ?other, "cannot restore a replica");
+                self.deps.store.wanted().add(journal);
             }
         }
     }
 
     /// Queues a request, or drops it if the queue is full. Unanswered requests are repeated.
-    fn send(&mut self, to: &RegionName, show: ShowId, request: Request) {
+    fn send(&mut self, to: &RegionName, journal: JournalId, request: Request) {
         let link = self.links.entry(to.clone()).or_insert_with(|| {
             let (sender, waiting) = mpsc::channel(2 * AT_ONCE);
             let hello = Hello {
@@ -377,7 +382,7 @@ impl Driver {
             tokio::spawn(keep(urls, tls, hello, waiting, peer_replies, stop));
             sender
         });
-        let _ = link.try_send((show, request));
+        let _ = link.try_send((journal, request));
     }
 }
 
@@ -386,7 +391,7 @@ async fn keep(
     urls: Vec<String>,
     tls: Tls,
     hello: Hello,
-    mut waiting: mpsc::Receiver<(ShowId, Request)>,
+    mut waiting: mpsc::Receiver<(JournalId, Request)>,
     peer_replies: mpsc::Sender<PeerReply>,
     stop: CancellationToken,
 ) {
@@ -406,11 +411,11 @@ async fn keep(
 }
 
 /// Reads the data that a recovery starts with. `None`: there is nothing to recover.
-async fn read_known(deps: &Deps, show: ShowId) -> anyhow::Result<Option<RecoveryInput>> {
+async fn read_known(deps: &Deps, journal: JournalId) -> anyhow::Result<Option<RecoveryInput>> {
     let incarnation = deps.records.incarnation();
-    let Some(term) = deps.records.term(show).await? else { return Ok(None) };
-    let mut own = deps.store.head(show).await?.unwrap_or_else(|| Head::empty(0));
-    if own.incarnation < deps.store.standing(show).disowned {
+    let Some(term) = deps.records.term(journal).await? else { return Ok(None) };
+    let mut own = deps.store.head(journal).await?.unwrap_or_else(|| Head::empty(0));
+    if own.incarnation < deps.store.standing(journal).disowned {
         // The store was disowned: entries that it recorded as committed may have been replaced.
         own.committed = 0;
     }
@@ -421,7 +426,7 @@ async fn read_known(deps: &Deps, show: ShowId) -> anyhow::Result<Option<Recovery
 async fn exchange(
     sending: Sending,
     mut receiving: link::Receiving,
-    waiting: &mut mpsc::Receiver<(ShowId, Request)>,
+    waiting: &mut mpsc::Receiver<(JournalId, Request)>,
     peer_replies: &mpsc::Sender<PeerReply>,
     stop: &CancellationToken,
 ) -> anyhow::Result<()> {
@@ -436,8 +441,8 @@ async fn exchange(
                 sending.send(std::mem::take(&mut requests)).await?;
             }
             answers = receiving.next() => {
-                for (show, reply) in answers? {
-                    peer_replies.send((receiving.from.clone(), show, reply)).await?;
+                for (journal, reply) in answers? {
+                    peer_replies.send((receiving.from.clone(), journal, reply)).await?;
                 }
             }
         }

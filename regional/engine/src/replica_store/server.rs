@@ -11,7 +11,7 @@ use std::time::Duration;
 use common::region::KnownRegions;
 use common::tls::{Caller, Tls, address, names};
 use common::version::{NEWEST, OLDEST};
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use deadpool_postgres::Pool;
 use futures::stream::FuturesUnordered;
 use futures::{FutureExt, StreamExt};
@@ -28,11 +28,11 @@ use super::comparison::Comparison;
 use super::proto::forwarding_server::ForwardingServer;
 use super::proto::replication_server::{Replication, ReplicationServer};
 use super::wire::{
-    self, Hello, MESSAGE_BYTES_AIM, MESSAGE_BYTES_MAX, MESSAGE_PARTS_MAX, ReportedPosition, ShowRequest,
+    self, Hello, JournalRequest, MESSAGE_BYTES_AIM, MESSAGE_BYTES_MAX, MESSAGE_PARTS_MAX, ReportedPosition,
 };
 use super::{Answer, MarkedReply, ReplicaStore, Reply, proto};
 use crate::forwarding;
-use crate::journal::Journal;
+use crate::journal::JournalStore;
 use crate::session::Session;
 use crate::session::caught_up::CaughtUp;
 use crate::session::guard::StoreMark;
@@ -148,7 +148,7 @@ impl Replication for Service {
         let hello = self.check_hello(first.hello, first.heads.is_empty(), &caller, &address)?;
         let comparison = Comparison {
             by: hello.from,
-            journal: Journal::new(self.deps.pool.clone()),
+            store: JournalStore::new(self.deps.pool.clone()),
             caught_up: self.deps.caught_up.clone(),
             metrics: self.deps.store.metrics().clone(),
         };
@@ -286,7 +286,7 @@ impl Exchange {
                     let mut refused = Answers::default();
                     for request in message.requests {
                         match self.dispatch(request).await {
-                            Ok((show, receiver)) => pending.push(async move { (show, receiver.await.ok()) }),
+                            Ok((journal, receiver)) => pending.push(async move { (journal, receiver.await.ok()) }),
                             Err(answer) => refused.answers.extend(answer),
                         }
                     }
@@ -301,21 +301,22 @@ impl Exchange {
     async fn dispatch(
         &self,
         request: proto::Request,
-    ) -> Result<(ShowId, tokio::sync::oneshot::Receiver<MarkedReply>), Option<proto::Answer>> {
+    ) -> Result<(JournalId, tokio::sync::oneshot::Receiver<MarkedReply>), Option<proto::Answer>> {
         let (service, peer) = (&self.service, self.peer.as_str());
         let store = &service.deps.store;
-        let ShowRequest { show, ballot, request } = request.try_into().map_err(|bad: wire::BadMessage| {
-            service.note(peer, "malformed", &bad.to_string());
-            None
-        })?;
+        let JournalRequest { journal, ballot, request } =
+            request.try_into().map_err(|bad: wire::BadMessage| {
+                service.note(peer, "malformed", &bad.to_string());
+                None
+            })?;
         let request = request.map_err(|bad| {
             service.note(peer, "malformed", &bad.to_string());
             let answer = Answer::Unable(Unable::Malformed);
-            let incarnation = store.standing(show).incarnation;
-            Some(wire::answered(show, Reply { incarnation, ballot, answer }))
+            let incarnation = store.standing(journal).incarnation;
+            Some(wire::answered(journal, Reply { incarnation, ballot, answer }))
         })?;
-        let receiver = store.execute_later(show, request).await.ok_or(None)?;
-        Ok((show, receiver))
+        let receiver = store.execute_later(journal, request).await.ok_or(None)?;
+        Ok((journal, receiver))
     }
 
     async fn send(&self, answers: Answers) -> Result<(), Status> {
@@ -337,10 +338,10 @@ struct Answers {
 }
 
 impl Answers {
-    fn add(&mut self, (show, marked): (ShowId, Option<MarkedReply>)) {
+    fn add(&mut self, (journal, marked): (JournalId, Option<MarkedReply>)) {
         // The outcome is unknown, so there is no answer.
         let Some(MarkedReply { reply, mark }) = marked else { return };
-        let answer = wire::answered(show, reply);
+        let answer = wire::answered(journal, reply);
         self.bytes += answer.encoded_len();
         self.answers.push(answer);
         // Keeps the highest position, which covers all answers.

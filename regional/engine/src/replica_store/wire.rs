@@ -5,7 +5,7 @@
 
 use bytes::Bytes;
 use common::version::{NEWEST, OLDEST};
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use jiff::Timestamp;
 use replication::{Ballot, Unable};
 use uuid::Uuid;
@@ -43,10 +43,10 @@ pub struct Hello {
     pub known_position: Option<ReportedPosition>,
 }
 
-/// A request for one show. An unreadable request still has the show and the ballot, which the answer needs.
+/// A request for one journal. An unreadable request still has the journal and the ballot, which the answer needs.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct ShowRequest {
-    pub show: ShowId,
+pub struct JournalRequest {
+    pub journal: JournalId,
     pub ballot: Ballot,
     pub request: Result<Request, BadMessage>,
 }
@@ -63,9 +63,9 @@ fn present<T>(part: Option<T>) -> Read<T> {
     part.ok_or(BadMessage("a part is missing"))
 }
 
-fn show_id(bytes: &[u8]) -> Read<ShowId> {
+fn journal_id(bytes: &[u8]) -> Read<JournalId> {
     let id = Uuid::from_slice(bytes).map_err(|_| BadMessage("a show's id has 16 bytes"))?;
-    Ok(ShowId(id))
+    Ok(JournalId(id))
 }
 
 fn hash(bytes: &[u8]) -> Read<Hash> {
@@ -157,7 +157,7 @@ impl From<Mark> for proto::Mark {
 }
 
 /// Decodes the entries after `before`. The replica checks by their hashes whether they really follow it.
-fn entries(show: ShowId, before: &Mark, entries: Vec<proto::Entry>) -> Read<Vec<Entry>> {
+fn entries(journal: JournalId, before: &Mark, entries: Vec<proto::Entry>) -> Read<Vec<Entry>> {
     let read = |(seq, entry): (u64, proto::Entry)| {
         let at = Timestamp::from_microsecond(entry.at_micros);
         let format = i16::try_from(entry.format).unwrap_or_default();
@@ -170,7 +170,7 @@ fn entries(show: ShowId, before: &Mark, entries: Vec<proto::Entry>) -> Read<Vec<
             ballot: present(entry.ballot)?.try_into()?,
             digest: hash(&entry.hash)?,
             payload: Payload {
-                show,
+                journal,
                 at: at.map_err(|_| BadMessage("a time is out of range"))?,
                 format,
                 events: entry.events,
@@ -215,41 +215,41 @@ impl From<Head> for proto::Head {
     }
 }
 
-impl TryFrom<proto::Request> for ShowRequest {
+impl TryFrom<proto::Request> for JournalRequest {
     type Error = BadMessage;
 
     /// Fails only if the request cannot even be answered.
     fn try_from(message: proto::Request) -> Read<Self> {
-        let show = show_id(&message.show_id)?;
+        let journal = journal_id(&message.show_id)?;
         let ballot: Ballot = present(message.ballot)?.try_into()?;
-        // This ballot marks archived shows, so no leader may use it.
+        // This ballot marks archived journals, so no leader may use it.
         if ballot >= Ballot::ARCHIVED {
             return Err(BadMessage("the ballot is reserved"));
         }
-        Ok(Self { show, ballot, request: request(show, ballot, message.kind) })
+        Ok(Self { journal, ballot, request: request(journal, ballot, message.kind) })
     }
 }
 
-fn request(show: ShowId, ballot: Ballot, kind: Option<proto::request::Kind>) -> Read<Request> {
+fn request(journal: JournalId, ballot: Ballot, kind: Option<proto::request::Kind>) -> Read<Request> {
     use proto::request::Kind;
     Ok(match present(kind)? {
         Kind::Prepare(_) => Request::Prepare { ballot },
-        Kind::Append(message) => Request::Append(append(show, ballot, message)?),
-        Kind::Extend(message) => Request::Extend(append(show, ballot, message)?),
+        Kind::Append(message) => Request::Append(append(journal, ballot, message)?),
+        Kind::Extend(message) => Request::Extend(append(journal, ballot, message)?),
         Kind::Fetch(fetch) => Request::Fetch { ballot, after: number(fetch.after)? },
         Kind::Report(_) => Request::Report { ballot },
     })
 }
 
-fn append(show: ShowId, ballot: Ballot, message: proto::Append) -> Read<Append> {
+fn append(journal: JournalId, ballot: Ballot, message: proto::Append) -> Read<Append> {
     let prev: Mark = present(message.prev)?.try_into()?;
-    let entries = entries(show, &prev, message.entries)?;
+    let entries = entries(journal, &prev, message.entries)?;
     let (committed, sent) = (number(message.committed)?, message.sent);
     Ok(Append { ballot, prev, entries, committed, sent })
 }
 
 /// Encodes a request.
-pub fn show_request(show: ShowId, request: Request) -> proto::Request {
+pub fn journal_request(journal: JournalId, request: Request) -> proto::Request {
     use proto::request::Kind;
     let append = |append: Append| proto::Append {
         prev: Some(append.prev.into()),
@@ -264,11 +264,11 @@ pub fn show_request(show: ShowId, request: Request) -> proto::Request {
         Request::Fetch { ballot, after } => (ballot, Kind::Fetch(proto::Fetch { after })),
         Request::Report { ballot } => (ballot, Kind::Report(proto::Report {})),
     };
-    proto::Request { show_id: id_bytes(show), ballot: Some(ballot.into()), kind: Some(kind) }
+    proto::Request { show_id: id_bytes(journal), ballot: Some(ballot.into()), kind: Some(kind) }
 }
 
 /// Encodes an answer.
-pub fn answered(show: ShowId, reply: Reply) -> proto::Answer {
+pub fn answered(journal: JournalId, reply: Reply) -> proto::Answer {
     use proto::answer::Kind;
     let kind = match reply.answer {
         Answer::Promise { head } => Kind::Promise(head.into()),
@@ -285,14 +285,14 @@ pub fn answered(show: ShowId, reply: Reply) -> proto::Answer {
         Answer::Reported { head } => Kind::Reported(head.into()),
         Answer::Unable(why) => Kind::Unable(proto::Unable::from(why).into()),
     };
-    let (show_id, ballot) = (id_bytes(show), Some(reply.ballot.into()));
+    let (show_id, ballot) = (id_bytes(journal), Some(reply.ballot.into()));
     proto::Answer { show_id, ballot, incarnation: reply.incarnation, kind: Some(kind) }
 }
 
-/// Decodes an answer and the id of its show.
-pub fn reply(message: proto::Answer) -> Result<(ShowId, Reply), BadMessage> {
+/// Decodes an answer and the id of its journal.
+pub fn reply(message: proto::Answer) -> Result<(JournalId, Reply), BadMessage> {
     use proto::answer::Kind;
-    let show = show_id(&message.show_id)?;
+    let journal = journal_id(&message.show_id)?;
     let answer = match present(message.kind)? {
         Kind::Promise(head) => Answer::Promise { head: head.try_into()? },
         Kind::Appended(appended) => Answer::Appended { upto: number(appended.upto)?, sent: appended.sent },
@@ -304,7 +304,7 @@ pub fn reply(message: proto::Answer) -> Result<(ShowId, Reply), BadMessage> {
         Kind::Refused(promised) => Answer::Refused { promised: promised.try_into()? },
         Kind::Entries(found) => {
             let before: Mark = present(found.before)?.try_into()?;
-            let entries = entries(show, &before, found.entries)?;
+            let entries = entries(journal, &before, found.entries)?;
             Answer::Entries { promised: present(found.promised)?.try_into()?, before, entries }
         }
         Kind::Reported(head) => Answer::Reported { head: head.try_into()? },
@@ -315,7 +315,7 @@ pub fn reply(message: proto::Answer) -> Result<(ShowId, Reply), BadMessage> {
         }
     };
     let (incarnation, ballot) = (number(message.incarnation)?, present(message.ballot)?.try_into()?);
-    Ok((show, Reply { incarnation, ballot, answer }))
+    Ok((journal, Reply { incarnation, ballot, answer }))
 }
 
 impl From<Unable> for proto::Unable {
@@ -345,13 +345,13 @@ impl TryFrom<proto::Unable> for Unable {
     }
 }
 
-fn id_bytes(show: ShowId) -> Bytes {
-    Bytes::copy_from_slice(show.0.as_bytes())
+fn id_bytes(journal: JournalId) -> Bytes {
+    Bytes::copy_from_slice(journal.0.as_bytes())
 }
 
 impl From<End> for proto::HeldHead {
     fn from(end: End) -> Self {
-        let show_id = Bytes::copy_from_slice(end.show.0.as_bytes());
+        let show_id = Bytes::copy_from_slice(end.journal.0.as_bytes());
         Self { show_id, seq: end.seq, hash: end.hash.into(), committed: end.committed, led: end.led }
     }
 }
@@ -360,9 +360,9 @@ impl TryFrom<proto::HeldHead> for End {
     type Error = BadMessage;
 
     fn try_from(head: proto::HeldHead) -> Read<Self> {
-        let show = Uuid::from_slice(&head.show_id).map_err(|_| BadMessage("a show's id has 16 bytes"))?;
+        let journal = Uuid::from_slice(&head.show_id).map_err(|_| BadMessage("a show's id has 16 bytes"))?;
         Ok(Self {
-            show: ShowId(show),
+            journal: JournalId(journal),
             seq: number(head.seq)?,
             hash: head.hash.to_vec(),
             committed: number(head.committed)?,

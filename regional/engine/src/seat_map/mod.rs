@@ -90,18 +90,18 @@ pub struct Delta {
 }
 
 impl LiveSeatMap {
-    /// Begins with the state of `show`. A watcher that has seen all entries up to `since` continues without a
+    /// Begins with the state of `journal`. A watcher that has seen all entries up to `since` continues without a
     /// gap. `lease` shows that this process leads the show; for a copy it never succeeds.
     pub fn new(epoch: u64, since: u64, show: &Show, lease: Arc<ReadLease>, metrics: Metrics) -> Arc<Self> {
         let seats: Vec<SeatStatus> = show.seat_statuses().collect();
         let state = State {
-            seq: show.seq,
-            at: show.last_at,
+            seq: show.head.seq,
+            at: show.head.last_at,
             plan: PricedPlan::new(&show.plan),
             changed: vec![0; seats.len()].into(),
             seats,
             since,
-            sent_upto: show.seq,
+            sent_upto: show.head.seq,
             events: None,
             sending: false,
             sends_keep_alives: false,
@@ -110,7 +110,7 @@ impl LiveSeatMap {
         Arc::new(Self {
             show: show.plan.facts.show,
             epoch,
-            seq: AtomicU64::new(show.seq),
+            seq: AtomicU64::new(show.head.seq),
             state: Mutex::new(state),
             version: ArcSwapOption::empty(),
             lease,
@@ -121,7 +121,7 @@ impl LiveSeatMap {
     /// Replaces the state by the committed one, and sends the changes of seats, if any.
     pub fn publish(self: &Arc<Self>, show: &Show) {
         if !self.replace_layout(show) {
-            self.change(show.seq, show.last_at, show.seat_statuses().enumerate());
+            self.change(show.head.seq, show.head.last_at, show.seat_statuses().enumerate());
         }
     }
 
@@ -134,16 +134,16 @@ impl LiveSeatMap {
             || (present.has_seats_of(&show.plan)
                 && present.facts.hall == show.plan.facts.hall
                 && present.facts.prices == show.plan.facts.prices);
-        if show.seq <= state.seq || is_same {
+        if show.head.seq <= state.seq || is_same {
             return false;
         }
         state.plan = PricedPlan::new(&show.plan);
         state.seats = show.seat_statuses().collect();
         state.changed = vec![0; state.seats.len()].into();
-        (state.seq, state.at) = (show.seq, show.last_at);
-        (state.since, state.sent_upto) = (show.seq, show.seq);
+        (state.seq, state.at) = (show.head.seq, show.head.last_at);
+        (state.since, state.sent_upto) = (show.head.seq, show.head.seq);
         state.events = None;
-        self.seq.store(show.seq, Ordering::Release);
+        self.seq.store(show.head.seq, Ordering::Release);
         self.version.store(None);
         true
     }

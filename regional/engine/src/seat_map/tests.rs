@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use common::http::Conditions;
 use domain::testing::facts;
-use domain::{CommandRecord, Created, Event as ShowEvent};
+use domain::{Aggregate, CommandRecord, Created, Event as ShowEvent};
 use flate2::read::GzDecoder;
 use futures::StreamExt;
 use http::{HeaderMap, HeaderValue, Response, StatusCode};
@@ -22,13 +22,12 @@ fn metrics() -> Metrics {
 
 fn show_of(facts: Created) -> Show {
     let events = vec![ShowEvent::Created(Box::new(facts))];
-    let group =
-        CommandRecord { at: common::clock::now(), by: None, key: None, trace: None, from: None, events };
+    let group = CommandRecord::new(common::clock::now(), events);
     Show::fold(None, 1, &[group]).unwrap().unwrap()
 }
 
 fn live_of(show: &Show) -> Arc<LiveSeatMap> {
-    LiveSeatMap::new(3, show.seq - 1, show, Arc::default(), metrics())
+    LiveSeatMap::new(3, show.head.seq - 1, show, Arc::default(), metrics())
 }
 
 /// Applies an entry that sets `seats` to `status`.
@@ -294,8 +293,7 @@ async fn a_price_change_replaces_the_map_and_resets_watchers() {
         ShowEvent::PricesChanged { prices, was: Vec::new(), from_card: false },
         ShowEvent::Blocked { seats: vec![2], reason: "x".into() },
     ];
-    let group =
-        CommandRecord { at: common::clock::now(), by: None, key: None, trace: None, from: None, events };
+    let group = CommandRecord::new(common::clock::now(), events);
     show.apply(2, &[group]).unwrap();
     seat_map.publish(&show);
     let full = body(get(&seat_map, Form::Full, ContentCoding::Identity, None).await);

@@ -1,8 +1,8 @@
 //! Whether this region's journals have caught up with the other regions. Until then the registry does not count a
-//! region that was down as up, and does not move its shows back to it.
+//! region that was down as up, and does not move its journals back to it.
 //!
-//! Every region compares the journals of its shows with the others' replicas ([`crate::compare`]), which tells each
-//! replica how many shows lack entries. Results from before a region was down do not count: they miss the entries
+//! Every region compares its journals with the others' replicas ([`crate::compare`]), which tells each
+//! replica how many journals lack entries. Results from before a region was down do not count: they miss the entries
 //! committed meanwhile.
 
 use std::collections::BTreeMap;
@@ -18,7 +18,7 @@ struct Comparisons {
     /// How often all earlier results were discarded.
     doubts: u64,
     was_down: bool,
-    /// The number of shows that lack entries here, by each region's last comparison.
+    /// The number of journals that lack entries here, by each region's last comparison.
     lacking: BTreeMap<RegionName, usize>,
 }
 

@@ -2,7 +2,7 @@
 //!
 //! Invariants: a heartbeat reports "healthy" only when this process has committed a write to its own Postgres since
 //! the heartbeat before (R7). A session that the registry has ended is never used again: the process stops leading
-//! its shows and opens another session.
+//! its journals and opens another session.
 
 pub mod caught_up;
 pub mod guard;
@@ -59,7 +59,7 @@ impl Session {
     }
 
     /// The session's number. `None` after the registry has ended a session and before another is open: the process may
-    /// lead no show then.
+    /// lead no journal then.
     pub fn no(&self) -> Option<u64> {
         Some(*self.0.borrow()).filter(|no| *no != NONE)
     }

@@ -1,10 +1,10 @@
 //! Writes whole journals without the engine's writer and its checks, so that tests can damage or truncate
 //! them.
 
-use common::{ShowId, UserId};
+use common::{JournalId, UserId};
 use deadpool_postgres::Pool;
 use domain::testing::Stage;
-use domain::{CheckIn, Command, CommandRecord, Event, FORMAT, Method, Outcome, encode};
+use domain::{CheckIn, CommandRecord, Event, FORMAT, Method, Outcome, ShowCommand, encode};
 use jiff::Timestamp;
 use replication::Ballot;
 
@@ -35,15 +35,15 @@ pub fn settled_journal() -> Vec<Draft> {
     let (second, _) = stage.buy(customer, &["B1"]);
     stage.cancel(second, None, false).unwrap();
     let ticket = stage.ticket(first);
-    stage.execute(Command::Block { seats: vec!["B4".into()], reason: "broken".into() });
+    stage.execute(ShowCommand::Block { seats: vec!["B4".into()], reason: "broken".into() });
     stage.reserve(customer, &["A3"]).unwrap();
     stage.pass(700);
     let scan = CheckIn { ticket, nonce: "1".into(), at: None, force: false };
-    stage.execute(Command::CheckIn(scan));
+    stage.execute(ShowCommand::CheckIn(scan));
     let declined = stage.reserve(UserId::new(), &["B2"]).unwrap();
     let failed = stage.start_payment(declined, Method::Card).unwrap();
     stage.settle(failed, Outcome::Failed { reason: "no".into(), declined: true });
-    assert!(stage.show.payments.contains_key(&payment));
+    assert!(stage.state.sales.payments.contains_key(&payment));
     let drafts = stage.journal.iter().map(|groups| Draft {
         ballot: (1, 1, 1),
         at: groups[0].at,
@@ -57,18 +57,18 @@ pub fn settled_journal() -> Vec<Draft> {
 pub fn lengthened(mut drafts: Vec<Draft>, length: u64) -> Vec<Draft> {
     let last = drafts.last().unwrap().clone();
     let events = vec![Event::Led { epoch: 1, session: 1, attempt: 1 }];
-    let group = CommandRecord { at: last.at, by: None, key: None, trace: None, from: None, events };
+    let group = CommandRecord::new(last.at, events);
     drafts.resize(usize::try_from(length).unwrap(), Draft { groups: vec![group], ..last });
     drafts
 }
 
-pub fn show_of(drafts: &[Draft]) -> ShowId {
+pub fn journal_of(drafts: &[Draft]) -> JournalId {
     let events = drafts.iter().flat_map(|d| &d.groups).flat_map(|group| &group.events);
     let mut facts = events.filter_map(|e| match e {
-        Event::Created(facts) => Some(facts.show),
-        Event::RecordsOpened { journal } => Some(*journal),
+        Event::Created(facts) => Some(facts.show.into()),
+        Event::RecordsOpened { journal } => Some((*journal).into()),
         Event::Book(event) => match **event {
-            domain::book::BookEvent::Opened { cinema, .. } => Some(cinema.book()),
+            domain::gift_book::BookEvent::Opened { cinema, .. } => Some(cinema.book().into()),
             _ => None,
         },
         _ => None,
@@ -77,8 +77,8 @@ pub fn show_of(drafts: &[Draft]) -> ShowId {
 }
 
 /// Writes the journal with matching hashes and a matching head.
-pub async fn write(pool: &Pool, drafts: &[Draft]) -> ShowId {
-    let show = show_of(drafts);
+pub async fn write(pool: &Pool, drafts: &[Draft]) -> JournalId {
+    let journal = journal_of(drafts);
     let client = pool.get().await.unwrap();
     let (mut hash, mut ballot) = (Vec::new(), (0, 0, 0));
     for (seq, draft) in (1_i64..).zip(drafts) {
@@ -86,18 +86,28 @@ pub async fn write(pool: &Pool, drafts: &[Draft]) -> ShowId {
         ballot = draft.ballot;
         let part = |n: i64| u64::try_from(n).unwrap();
         let own = Ballot { epoch: part(ballot.0), session: part(ballot.1), attempt: part(ballot.2) };
-        hash = chain(&hash, show, part(seq), own, draft.format, &events);
+        hash = chain(&hash, journal, part(seq), own, draft.format, &events);
         let insert = "INSERT INTO show_journal VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)";
         client
             .execute(
                 &client.prepare_cached(insert).await.unwrap(),
-                &[&show.0, &seq, &ballot.0, &ballot.1, &ballot.2, &draft.at, &draft.format, &hash, &events],
+                &[
+                    &journal.0,
+                    &seq,
+                    &ballot.0,
+                    &ballot.1,
+                    &ballot.2,
+                    &draft.at,
+                    &draft.format,
+                    &hash,
+                    &events,
+                ],
             )
             .await
             .unwrap();
     }
     let insert = "INSERT INTO show_head VALUES ($1, $2, $3, $4, $2, $3, $4, $5, $5, $6)";
     let seq = i64::try_from(drafts.len()).unwrap();
-    client.execute(insert, &[&show.0, &ballot.0, &ballot.1, &ballot.2, &seq, &hash]).await.unwrap();
-    show
+    client.execute(insert, &[&journal.0, &ballot.0, &ballot.1, &ballot.2, &seq, &hash]).await.unwrap();
+    journal
 }

@@ -12,7 +12,7 @@ async fn unled() -> (TestPostgres, Engine, ShowId) {
     let engine = start_engine(&url, 1);
     let id = show(&engine).await;
     engine.leaders.stop_leading();
-    wait_until("the show's task has ended", async || engine.metrics.shows_active.get() == 0).await;
+    wait_until("the show's task has ended", async || engine.metrics.journals_active.get() == 0).await;
     (server, engine, id)
 }
 
@@ -101,7 +101,7 @@ async fn a_show_whose_task_panics_is_led_again() {
     // After a decision the task works on a copy of the state. A task that has only just started reads the lock, and
     // would panic before it receives the command.
     let (handle, _) = engine.leaders.execute(id, reserve_seat(id, "Z99", None)).await.unwrap();
-    let state = handle.committed;
+    let state = handle.link.committed.state.clone();
     let poison = std::thread::spawn(move || {
         let _lock = state.write().unwrap();
         panic!("poisons the lock, so that the show's task panics at its next commit");

@@ -56,7 +56,7 @@ pub(super) fn large_show() -> (ShowId, CommandRecord) {
     facts.rows = (0..u8::try_from(ROWS).unwrap()).map(row).collect();
     let id = facts.show;
     let events = vec![Event::Created(Box::new(facts))];
-    (id, CommandRecord { at: now, by: None, key: None, trace: None, from: None, events })
+    (id, CommandRecord::new(now, events))
 }
 
 /// Waits until `more` further commands are acknowledged.
@@ -145,11 +145,11 @@ async fn finish(
     let entries: usize = read.values().map(|ledger| ledger.hashes.len()).sum();
     eprintln!("{} done, {unknown} were unknown and settled, {entries} entries", book.done());
     // The engine's own reader accepts these journals too.
-    let journal = Journal::new(engine.pool.clone());
+    let journal = JournalStore::new(engine.pool.clone());
     for (show, ledger) in &read {
-        let committed = journal.committed(*show).await.unwrap().unwrap();
+        let committed = journal.committed((*show).into()).await.unwrap().unwrap();
         assert!(committed as usize >= ledger.hashes.len());
-        journal.fold(*show, committed).await.unwrap().unwrap();
+        journal.fold((*show).into(), committed).await.unwrap().unwrap();
     }
 }
 

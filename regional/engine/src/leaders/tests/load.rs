@@ -9,7 +9,10 @@ use std::time::Duration;
 
 use common::{PaymentId, RefundId, ReservationId, ShowId, UserId};
 use data_encoding::HEXLOWER;
-use domain::{Cancel, Command, CommandRequest, Event, Key, Method, Reserve, SeatSelection, StartPayment};
+use domain::{
+    Cancel, Command, CommandRequest, Event, Key, Method, Reserve, SalesCommand, SeatSelection, ShowCommand,
+    StartPayment,
+};
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom;
 use rand::{Rng, SeedableRng};
@@ -35,7 +38,7 @@ fn command(show: ShowId, what: &str) -> Command {
     let now = common::clock::now();
     let (kind, rest) = what.split_once(' ').unwrap();
     match kind {
-        "reserve" => Command::Reserve(Reserve {
+        "reserve" => ShowCommand::Reserve(Reserve {
             id: ReservationId::new(show, now, rand::random()),
             reference: "R".into(),
             customer: Some(UserId::new()),
@@ -46,21 +49,24 @@ fn command(show: ShowId, what: &str) -> Command {
             by_staff: false,
             items: Vec::new(),
             or_for_guest: None,
-        }),
-        "pay" => Command::StartPayment(StartPayment {
+        })
+        .into(),
+        "pay" => SalesCommand::StartPayment(StartPayment {
             id: PaymentId::new(show, now, rand::random()),
             reservation: rest.parse().unwrap(),
             method: Method::Cash,
             token: None,
             limit: None,
             chance: rand::random(),
-        }),
-        "cancel" => Command::Cancel(Cancel {
+        })
+        .into(),
+        "cancel" => ShowCommand::Cancel(Cancel {
             reservation: rest.parse().unwrap(),
             seats: None,
             by_staff: true,
             refund: RefundId::new(show, now, rand::random()),
-        }),
+        })
+        .into(),
         other => panic!("{other}"),
     }
 }
@@ -111,12 +117,12 @@ async fn customer(engine: Engine, shows: Vec<ShowId>, seed: u64, log_line: LogLi
             (*shows.choose(&mut rng).unwrap(), format!("reserve {}", seats.join(",")))
         };
         log_line(&format!("? {show} {key} {what}"));
-        let answer = engine.leaders.execute(show, keyed_request(show, &key, &what)).await;
+        let answer = engine.leaders.dispatch(show.into(), keyed_request(show, &key, &what)).await;
         // Customers also take over reservations of others, including customers of a killed process, and
         // cancel them in time: a full hall would only refuse.
         if let Ok((handle, CommandResult::Refused { .. })) = &answer {
-            let live = handle.read(|show| {
-                let live = show.reservations.values().filter(|held| !held.seats.is_empty());
+            let live = handle.read(|state| {
+                let live = state.sales().unwrap().reservations.values().filter(|held| !held.seats.is_empty());
                 live.map(|held| held.id).collect::<Vec<_>>()
             });
             own.extend(live.choose(&mut rng).map(|reservation| (show, *reservation)));
@@ -223,7 +229,7 @@ impl CommandLog {
                 last = outcome(
                     &engine
                         .leaders
-                        .execute(show, keyed_request(show, &key, &what))
+                        .dispatch(show.into(), keyed_request(show, &key, &what))
                         .await
                         .map(|(_, answer)| answer),
                 );

@@ -131,21 +131,21 @@ impl Platform {
         })
         .await;
         self.begin(name, port.unwrap());
-        for record in shows.iter().filter_map(|show| before.view.show(*show)) {
+        for record in shows.iter().filter_map(|show| before.view.journal((*show).into())) {
             self.engines[name].view.note(record);
         }
     }
 
     /// Informs all regions that `owner` owns the show.
-    pub fn owned(&self, show: ShowId, owner: &str, epoch: u64) {
+    pub fn owned(&self, show: impl Into<JournalId> + Copy, owner: &str, epoch: u64) {
         for engine in self.engines.values() {
             Self::set_owner(engine, show, owner, epoch);
         }
     }
 
-    pub fn set_owner(engine: &Engine, show: ShowId, owner: &str, epoch: u64) {
+    pub fn set_owner(engine: &Engine, show: impl Into<JournalId>, owner: &str, epoch: u64) {
         let (home, owner, replicas) = (region("eu"), region(owner), NAMES.map(region).to_vec());
-        engine.view.note(ShowRecord { id: show, home, owner, epoch, replicas, prior: Vec::new() });
+        engine.view.note(JournalRecord { id: show.into(), home, owner, epoch, replicas, prior: Vec::new() });
     }
 
     /// A show that eu leads.
@@ -191,7 +191,8 @@ impl Platform {
 
     /// The number up to which a region knows entries to be committed, and the hash of every entry that it
     /// holds.
-    pub async fn journal(&self, at: &str, show: ShowId) -> (i64, Vec<Vec<u8>>) {
+    pub async fn journal(&self, at: &str, show: impl Into<JournalId>) -> (i64, Vec<Vec<u8>>) {
+        let show: JournalId = show.into();
         let client = self.engines[at].pool.get().await.unwrap();
         let head = "SELECT committed FROM show_head WHERE show_id = $1";
         let committed = client.query_opt(head, &[&show.0]).await.unwrap().map_or(0, |row| row.get(0));
@@ -206,7 +207,7 @@ impl Platform {
     }
 
     /// Waits until all regions hold the same journal, all of it committed. Returns the hashes.
-    pub async fn agree(&self, show: ShowId) -> Vec<Vec<u8>> {
+    pub async fn agree(&self, show: impl Into<JournalId> + Copy) -> Vec<Vec<u8>> {
         let deadline = Instant::now() + PATIENCE;
         loop {
             let mut journals = Vec::new();

@@ -1,6 +1,8 @@
 //! Reads of shows that are led by a quorum, while links between regions are cut: readers get no answer that
 //! may be wrong, and get data from every region that has some.
 
+use http::HeaderMap;
+
 use super::platform::{Platform, strand};
 use super::*;
 use crate::replica_store::copies::Copy;
@@ -87,8 +89,8 @@ async fn another_regions_show_is_read_from_its_copy_as_far_as_it_is_committed() 
     let marked = headers(|headers| copy.mark(headers));
     assert_eq!(marked["x-show-epoch"], "1");
     let as_of = marked["x-as-of"].to_str().unwrap();
-    assert_eq!(as_of, copy.read(|show| show.last_at).to_string());
-    assert_eq!(us.metrics.shows_active.get(), 0, "a read does not make the region lead");
+    assert_eq!(as_of, copy.read(|show| show.head.last_at).to_string());
+    assert_eq!(us.metrics.journals_active.get(), 0, "a read does not make the region lead");
 
     // Entries that `us` holds without knowing of a majority are not shown, and a read sends no request to
     // another region.

@@ -112,8 +112,10 @@ async fn a_returning_region_also_catches_up_on_idle_shows() {
     wait_until("us knows all entries to be committed", async || platform.journal("us", show).await.0 == 6)
         .await;
     platform.engines["eu"].leaders.stop_leading();
-    wait_until("the show has left memory", async || platform.engines["eu"].metrics.shows_active.get() == 0)
-        .await;
+    wait_until("the show has left memory", async || {
+        platform.engines["eu"].metrics.journals_active.get() == 0
+    })
+    .await;
     assert_eq!(platform.journal("ap", show).await.1.len(), 1);
     platform.set_partitioned("ap", false);
     // The first entry of the next leadership, and all entries before it.
@@ -139,7 +141,7 @@ async fn comparison_finds_missing_entries_that_no_process_tracks() {
     shows.push(platform.show().await);
     platform.restart("us", &shows).await;
     platform.restart("eu", &shows).await;
-    assert_eq!(platform.engines["eu"].metrics.shows_active.get(), 0);
+    assert_eq!(platform.engines["eu"].metrics.journals_active.get(), 0);
     platform.set_partitioned("ap", false);
     for show in &shows {
         platform.agree(*show).await;

@@ -3,9 +3,9 @@
 use super::platform::{NAMES, Platform};
 use super::*;
 
-fn changed(id: ShowId, owner: &str, prior: Vec<RegionName>) -> ShowRecord {
+fn changed(id: ShowId, owner: &str, prior: Vec<RegionName>) -> JournalRecord {
     let replicas = vec![region(owner), region("us")];
-    ShowRecord { id, home: region("eu"), owner: region(owner), epoch: 2, replicas, prior }
+    JournalRecord { id: id.into(), home: region("eu"), owner: region(owner), epoch: 2, replicas, prior }
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -20,9 +20,9 @@ async fn a_journal_that_only_the_owner_lacks_is_not_empty() {
     platform.cut("ap", "us", false);
     let leaders = &platform.engines["ap"].leaders;
     wait_until("ap has the reservation", async || {
-        let led = leaders.led_or_proven_empty(id).await;
-        assert!(!matches!(led, Err(LeaderError::NoShow)));
-        led.and_then(Handle::into_show).is_ok_and(|handle| handle.read(Show::counts) == [7, 1, 0, 0])
+        let led = leaders.led_or_proven_empty(id.into()).await;
+        assert!(!matches!(led, Err(LeaderError::NoJournal)));
+        led.map(Handle::<Show>::new).is_ok_and(|handle| handle.read(Show::counts) == [7, 1, 0, 0])
     })
     .await;
 }
@@ -40,7 +40,7 @@ async fn an_attempt_of_an_earlier_epoch_does_not_prove_that_a_journal_is_empty()
     let _ = tokio::time::timeout(Duration::from_millis(200), engine.leaders.get(id)).await;
 
     engine.view.note(changed(id, "eu", vec![region("eu")]));
-    let (led, unlocked) = tokio::join!(engine.leaders.led_or_proven_empty(id), lock.rollback());
+    let (led, unlocked) = tokio::join!(engine.leaders.led_or_proven_empty(id.into()), lock.rollback());
     unlocked.unwrap();
     assert!(matches!(led, Err(LeaderError::Unavailable(_))), "us has not promised");
 }

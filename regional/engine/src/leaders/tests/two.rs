@@ -97,7 +97,7 @@ async fn watchers_are_disconnected_when_another_process_leads() {
     // A watcher that reconnects there receives what was sold meanwhile.
     assert_eq!(after.seat_map(id).await.unwrap().statuses()[0], SeatStatus::Held);
     assert_eq!(
-        after.leaders.get_if_led(id).map(|handle| handle.read(|show| show.seq)),
+        after.leaders.get_if_led(id).map(|handle| handle.read(|show| show.head.seq)),
         Some(3),
         "no third leader"
     );

@@ -1,6 +1,6 @@
 //! Leaders write no event of a later platform version than the one in force.
 
-use ::domain::{ChangeShow, Command};
+use ::domain::{ChangeShow, ShowCommand};
 
 use super::*;
 
@@ -12,7 +12,8 @@ async fn a_new_feature_is_refused_until_the_upgrade_is_finished() {
     let (_, sale) = engine.leaders.execute(id, reserve_seat(id, "A1", None)).await.unwrap();
     assert!(matches!(sale, CommandResult::Done { .. }), "{sale:?}");
 
-    let command = Command::ChangeShow(ChangeShow { prices_from_card: Some(true), ..ChangeShow::default() });
+    let command =
+        ShowCommand::ChangeShow(ChangeShow { prices_from_card: Some(true), ..ChangeShow::default() });
     let request = CommandRequest { command, ..reserve_seat(id, "A2", Some([7; 16])) };
     let (_, early) = engine.leaders.execute(id, request.clone()).await.unwrap();
     assert!(

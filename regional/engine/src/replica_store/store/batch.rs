@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use common::ShowId;
+use common::JournalId;
 use replication::Strict;
 use replication::replica::{Replica, Standing, Write};
 
@@ -11,8 +11,8 @@ use super::Work;
 use crate::journal::statements::{Change, Extension, Found, Range};
 use crate::replica_store::{Answer, Append, Entry, Head, Mark, Reply, Request};
 
-/// The state of one show within the transaction.
-pub struct ShowTransaction {
+/// The state of one journal within the transaction.
+pub struct JournalTransaction {
     standing: Standing,
     head: Head,
     held: BTreeMap<u64, Mark>,
@@ -21,11 +21,11 @@ pub struct ShowTransaction {
     is_changed: bool,
 }
 
-/// The marks that each show's requests may need.
-pub fn ranges<'a>(works: impl Iterator<Item = (ShowId, &'a Work)>) -> Vec<Range> {
-    let mut ranges: BTreeMap<ShowId, (u64, u64)> = BTreeMap::new();
-    for (show, work) in works {
-        let (first, last) = ranges.entry(show).or_insert((u64::MAX >> 1, 0));
+/// The marks that each journal's requests may need.
+pub fn ranges<'a>(works: impl Iterator<Item = (JournalId, &'a Work)>) -> Vec<Range> {
+    let mut ranges: BTreeMap<JournalId, (u64, u64)> = BTreeMap::new();
+    for (journal, work) in works {
+        let (first, last) = ranges.entry(journal).or_insert((u64::MAX >> 1, 0));
         let append = match work {
             Work::Request(Request::Append(append) | Request::Extend(append)) => append,
             Work::Restore(restore) => &restore.append,
@@ -34,16 +34,19 @@ pub fn ranges<'a>(works: impl Iterator<Item = (ShowId, &'a Work)>) -> Vec<Range>
         *first = (*first).min(append.prev.seq.max(1));
         *last = (*last).max(append.upto());
     }
-    ranges.into_iter().map(|(show, (first, last))| (show, first, last)).collect()
+    ranges.into_iter().map(|(journal, (first, last))| (journal, first, last)).collect()
 }
 
-/// The initial state of each show, without those whose rows are unreadable. A missing head counts as an empty journal
+/// The initial state of each journal, without those whose rows are unreadable. A missing head counts as an empty journal
 /// of incarnation 0, so the replica must recover if the store ever lost entries.
-pub fn working(found: Found, standings: &HashMap<ShowId, Standing>) -> HashMap<ShowId, ShowTransaction> {
+pub fn working(
+    found: Found,
+    standings: &HashMap<JournalId, Standing>,
+) -> HashMap<JournalId, JournalTransaction> {
     let Found { mut heads, mut marks } = found;
-    let mut shows = HashMap::with_capacity(standings.len());
-    for (show, standing) in standings {
-        let head = match heads.remove(show) {
+    let mut journals = HashMap::with_capacity(standings.len());
+    for (journal, standing) in standings {
+        let head = match heads.remove(journal) {
             Some(Ok(head)) => head,
             Some(Err(bad)) => {
                 tracing::error!(%bad, "a replica cannot answer requests");
@@ -51,45 +54,47 @@ pub fn working(found: Found, standings: &HashMap<ShowId, Standing>) -> HashMap<S
             }
             None => Head::empty(0),
         };
-        let held = marks.remove(show).unwrap_or_default();
+        let held = marks.remove(journal).unwrap_or_default();
         let (cut_after, add) = (None, BTreeMap::new());
         let standing = *standing;
-        shows.insert(*show, ShowTransaction { standing, head, held, cut_after, add, is_changed: false });
+        journals
+            .insert(*journal, JournalTransaction { standing, head, held, cut_after, add, is_changed: false });
     }
-    shows
+    journals
 }
 
-/// The requests of one show, executed on the head that they expect instead of the stored one: a head that ends where the
+/// The requests of one journal, executed on the head that they expect instead of the stored one: a head that ends where the
 /// first request begins, and has promised its ballot. That holds whenever a replica keeps up with its leader.
 pub struct Assumed {
     prev: Mark,
-    transaction: ShowTransaction,
+    transaction: JournalTransaction,
 }
 
-/// Executes the requests of the shows that have only appends of one ballot, each directly after the one before. Returns
-/// these shows and a reply for each request; it is valid if the show's [`Assumed::extension`] is.
+/// Executes the requests of the journals that have only appends of one ballot, each directly after the one before. Returns
+/// these journals and a reply for each request; it is valid if the journal's [`Assumed::extension`] is.
 pub fn assume<'a>(
-    works: impl Iterator<Item = (ShowId, &'a Work)>,
-    standing: impl Fn(ShowId) -> Standing,
-) -> (BTreeMap<ShowId, Assumed>, Vec<Option<Reply>>) {
-    let (mut shows, mut others) = (BTreeMap::new(), Vec::new());
-    let replies = works.map(|(show, work)| {
+    works: impl Iterator<Item = (JournalId, &'a Work)>,
+    standing: impl Fn(JournalId) -> Standing,
+) -> (BTreeMap<JournalId, Assumed>, Vec<Option<Reply>>) {
+    let (mut journals, mut others) = (BTreeMap::new(), Vec::new());
+    let replies = works.map(|(journal, work)| {
         let reply = match work {
-            Work::Request(Request::Append(append)) => {
-                shows.entry(show).or_insert_with(|| Assumed::before(append, standing(show))).handle(append)
-            }
+            Work::Request(Request::Append(append)) => journals
+                .entry(journal)
+                .or_insert_with(|| Assumed::before(append, standing(journal)))
+                .handle(append),
             _ => None,
         };
         if reply.is_none() {
-            others.push(show);
+            others.push(journal);
         }
         reply
     });
     let replies = replies.collect();
-    for show in others {
-        shows.remove(&show);
+    for journal in others {
+        journals.remove(&journal);
     }
-    (shows, replies)
+    (journals, replies)
 }
 
 impl Assumed {
@@ -100,7 +105,7 @@ impl Assumed {
         let (held, add) = (BTreeMap::from([(prev.seq, prev.clone())]), BTreeMap::new());
         Self {
             prev,
-            transaction: ShowTransaction { standing, head, held, cut_after: None, add, is_changed: false },
+            transaction: JournalTransaction { standing, head, held, cut_after: None, add, is_changed: false },
         }
     }
 
@@ -114,16 +119,16 @@ impl Assumed {
     }
 
     /// Also for requests that change nothing, because only the statement verifies the assumption.
-    pub fn extension(&self, show: ShowId) -> Extension<'_> {
-        let ShowTransaction { add, head, .. } = &self.transaction;
+    pub fn extension(&self, journal: JournalId) -> Extension<'_> {
+        let JournalTransaction { add, head, .. } = &self.transaction;
         Extension {
             prev: &self.prev,
-            change: Change { show, cut_after: None, add: add.values().collect(), head },
+            change: Change { journal, cut_after: None, add: add.values().collect(), head },
         }
     }
 }
 
-impl ShowTransaction {
+impl JournalTransaction {
     pub fn handle(&mut self, work: Work) -> Reply {
         let (standing, head, held) = (self.standing, &self.head, &self.held);
         let replica = Replica { rules: Strict, standing, head, held };
@@ -157,8 +162,8 @@ impl ShowTransaction {
         self.is_changed = true;
     }
 
-    pub fn change(&self, show: ShowId) -> Option<Change<'_>> {
+    pub fn change(&self, journal: JournalId) -> Option<Change<'_>> {
         let (cut_after, add) = (self.cut_after, self.add.values().collect());
-        self.is_changed.then_some(Change { show, cut_after, add, head: &self.head })
+        self.is_changed.then_some(Change { journal, cut_after, add, head: &self.head })
     }
 }

@@ -9,13 +9,13 @@ use std::collections::{BTreeMap, HashMap};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
-use common::ShowId;
+use common::JournalId;
 use replication::replica::Replica;
 use replication::{Ballot, Strict};
 use tokio::sync::{Semaphore, oneshot};
 
 use super::{Deps, MarkedReply};
-use crate::journal::{Head, Journal, Mark, Page};
+use crate::journal::{Head, JournalStore, Mark, Page};
 
 const DEADLINE: Duration = Duration::from_secs(5);
 /// The number of concurrent reads.
@@ -26,8 +26,8 @@ type Requests = Vec<(Ballot, oneshot::Sender<MarkedReply>)>;
 pub struct Fetches {
     deps: Deps,
     reads: Semaphore,
-    /// Requests whose read has not begun, by show and by the entry before the page.
-    waiting: Mutex<HashMap<(ShowId, u64), Requests>>,
+    /// Requests whose read has not begun, by journal and by the entry before the page.
+    waiting: Mutex<HashMap<(JournalId, u64), Requests>>,
 }
 
 impl Fetches {
@@ -38,35 +38,37 @@ impl Fetches {
     /// Queues a Fetch. The receiver gets no answer if the store cannot be read.
     pub fn enqueue(
         self: &Arc<Self>,
-        show: ShowId,
+        journal: JournalId,
         ballot: Ballot,
         after: u64,
     ) -> oneshot::Receiver<MarkedReply> {
         let (sender, answer) = oneshot::channel();
         let mut waiting = self.waiting();
-        let requests = waiting.entry((show, after)).or_default();
+        let requests = waiting.entry((journal, after)).or_default();
         if requests.is_empty() {
-            tokio::spawn(self.clone().serve(show, after));
+            tokio::spawn(self.clone().serve(journal, after));
         }
         requests.push((ballot, sender));
         answer
     }
 
-    async fn serve(self: Arc<Self>, show: ShowId, after: u64) {
+    async fn serve(self: Arc<Self>, journal: JournalId, after: u64) {
         let _turn = self.reads.acquire().await;
-        let mut requests = self.waiting().remove(&(show, after)).unwrap_or_default();
+        let mut requests = self.waiting().remove(&(journal, after)).unwrap_or_default();
         requests.retain(|(_, sender)| !sender.is_closed());
         if !requests.is_empty()
-            && let Ok(Err(error)) = tokio::time::timeout(DEADLINE, self.answer(show, after, requests)).await
+            && let Ok(Err(error)) =
+                tokio::time::timeout(DEADLINE, self.answer(journal, after, requests)).await
         {
-            tracing::warn!(%show, error = %format!("{error:#}"), "cannot answer a Fetch");
+            tracing::warn!(show = %journal, error = %format!("{error:#}"), "cannot answer a Fetch");
         }
     }
 
-    async fn answer(&self, show: ShowId, after: u64, requests: Requests) -> anyhow::Result<()> {
+    async fn answer(&self, journal: JournalId, after: u64, requests: Requests) -> anyhow::Result<()> {
         let deps = &self.deps;
-        let standing = deps.standings.standing(show);
-        let Page { head, before, entries, store } = Journal::new(deps.pool.clone()).page(show, after).await?;
+        let standing = deps.standings.standing(journal);
+        let Page { head, before, entries, store } =
+            JournalStore::new(deps.pool.clone()).page(journal, after).await?;
         let head = head.unwrap_or_else(|| Head::empty(0));
         let held: BTreeMap<u64, Mark> = BTreeMap::new();
         let replica = Replica { rules: Strict, standing, head: &head, held: &held };
@@ -80,7 +82,7 @@ impl Fetches {
         Ok(())
     }
 
-    fn waiting(&self) -> MutexGuard<'_, HashMap<(ShowId, u64), Requests>> {
+    fn waiting(&self) -> MutexGuard<'_, HashMap<(JournalId, u64), Requests>> {
         self.waiting.lock().expect("no code panics while holding it")
     }
 }

@@ -1,10 +1,10 @@
-//! A lane: a task that executes the waiting requests of many shows together. Appends that continue their journals take
+//! A lane: a task that executes the waiting requests of many journals together. Appends that continue their journals take
 //! one statement; all other requests take a transaction that reads the heads first.
 
 use std::collections::{BTreeMap, HashMap, VecDeque};
 use std::time::Duration;
 
-use common::ShowId;
+use common::JournalId;
 use replication::Unable;
 use replication::replica::Standing;
 use tokio::sync::{OwnedSemaphorePermit, mpsc, oneshot};
@@ -12,7 +12,7 @@ use tokio::sync::{OwnedSemaphorePermit, mpsc, oneshot};
 use super::batch::{self, Assumed};
 use super::{Deps, MarkedReply, Work};
 use crate::journal::statements::{Change, Connection, Extension};
-use crate::journal::{Journal, surely_rolled_back};
+use crate::journal::{JournalStore, surely_rolled_back};
 use crate::replica_store::{Answer, Reply};
 use crate::session::guard::StoreMark;
 
@@ -25,7 +25,7 @@ const DEADLINE: Duration = Duration::from_secs(5);
 
 /// A queued request.
 pub struct PendingRequest {
-    pub show: ShowId,
+    pub journal: JournalId,
     pub work: Work,
     pub answer: oneshot::Sender<MarkedReply>,
     /// The request's share of the queue's memory, released when the request is dropped.
@@ -42,10 +42,10 @@ pub struct Lane {
 /// The outcome of a request in a committed transaction.
 enum Outcome {
     Reply(MarkedReply),
-    /// The show has no head, and the store may have lost it. Contains the incarnation in which a new head would count
-    /// as recovered, and the answer to send if the show is not new.
+    /// The journal has no head, and the store may have lost it. Contains the incarnation in which a new head would count
+    /// as recovered, and the answer to send if the journal is not new.
     Doubtful(u64, MarkedReply),
-    /// The show's rows are unreadable.
+    /// The journal's rows are unreadable.
     Unreadable,
     /// The request was not executed, because the head is not the assumed one.
     Deferred,
@@ -54,7 +54,7 @@ enum Outcome {
 /// How a batch is executed.
 enum Plan {
     /// With one statement, on assumed heads; contains the reply to each request.
-    Extend(BTreeMap<ShowId, Assumed>, Vec<Option<Reply>>),
+    Extend(BTreeMap<JournalId, Assumed>, Vec<Option<Reply>>),
     ReadHeads,
 }
 
@@ -98,26 +98,26 @@ impl Lane {
     }
 
     async fn execute_all(&mut self, mut batch: Vec<PendingRequest>) {
-        let works = batch.iter().map(|waiting| (waiting.show, &waiting.work));
-        let (assumed, replies) = batch::assume(works, |show| self.deps.standings.standing(show));
+        let works = batch.iter().map(|waiting| (waiting.journal, &waiting.work));
+        let (assumed, replies) = batch::assume(works, |journal| self.deps.standings.standing(journal));
         if !assumed.is_empty() {
             batch = self.transact(batch, Plan::Extend(assumed, replies)).await;
         }
         if !batch.is_empty() {
             batch = self.transact(batch, Plan::ReadHeads).await;
         }
-        // If requests are left, Postgres rejected the transaction, most likely because of one show's rows. Retries each
-        // show alone, so that the others succeed.
-        let mut shows: Vec<(ShowId, Vec<PendingRequest>)> = Vec::new();
+        // If requests are left, Postgres rejected the transaction, most likely because of one journal's rows. Retries each
+        // journal alone, so that the others succeed.
+        let mut journals: Vec<(JournalId, Vec<PendingRequest>)> = Vec::new();
         for waiting in batch {
-            match shows.iter_mut().find(|(show, _)| *show == waiting.show) {
-                Some((_, of_show)) => of_show.push(waiting),
-                None => shows.push((waiting.show, vec![waiting])),
+            match journals.iter_mut().find(|(journal, _)| *journal == waiting.journal) {
+                Some((_, of_journal)) => of_journal.push(waiting),
+                None => journals.push((waiting.journal, vec![waiting])),
             }
         }
-        if shows.len() > 1 {
-            for (_, of_show) in shows {
-                self.transact(of_show, Plan::ReadHeads).await;
+        if journals.len() > 1 {
+            for (_, of_journal) in journals {
+                self.transact(of_journal, Plan::ReadHeads).await;
             }
         }
     }
@@ -172,21 +172,22 @@ impl Lane {
         &self,
         connection: &Connection,
         batch: &[PendingRequest],
-        assumed: &BTreeMap<ShowId, Assumed>,
+        assumed: &BTreeMap<JournalId, Assumed>,
         replies: Vec<Option<Reply>>,
     ) -> Result<Vec<Outcome>, Failure> {
-        let extensions: Vec<Extension<'_>> = assumed.iter().map(|(show, of)| of.extension(*show)).collect();
+        let extensions: Vec<Extension<'_>> =
+            assumed.iter().map(|(journal, of)| of.extension(*journal)).collect();
         let (won, mark) = connection.extend(&extensions).await?;
         self.committed(mark, won.iter().copied())?;
         let outcome = |(reply, waiting): (Option<Reply>, &PendingRequest)| match reply {
-            Some(reply) if won.contains(&waiting.show) => Outcome::Reply(MarkedReply { reply, mark }),
+            Some(reply) if won.contains(&waiting.journal) => Outcome::Reply(MarkedReply { reply, mark }),
             _ => Outcome::Deferred,
         };
         Ok(replies.into_iter().zip(batch).map(outcome).collect())
     }
 
     /// Records a commit. Fails if its answers must not be sent.
-    fn committed(&self, mark: StoreMark, changed: impl Iterator<Item = ShowId>) -> Result<(), Failure> {
+    fn committed(&self, mark: StoreMark, changed: impl Iterator<Item = JournalId>) -> Result<(), Failure> {
         self.deps.guard.record_position(mark);
         self.deps.commits.notify(changed);
         match self.deps.guard.lost() {
@@ -201,34 +202,37 @@ impl Lane {
         connection: &Connection,
         batch: &[PendingRequest],
     ) -> Result<Vec<Outcome>, Failure> {
-        let ranges = batch::ranges(batch.iter().map(|waiting| (waiting.show, &waiting.work)));
+        let ranges = batch::ranges(batch.iter().map(|waiting| (waiting.journal, &waiting.work)));
         // Read before the rows. If the replica is restored in between, its head has a newer incarnation than the
         // standing, and the request is answered with `Unable::Recovering`.
-        let standings: HashMap<ShowId, Standing> =
-            ranges.iter().map(|(show, ..)| (*show, self.deps.standings.standing(*show))).collect();
+        let standings: HashMap<JournalId, Standing> =
+            ranges.iter().map(|(journal, ..)| (*journal, self.deps.standings.standing(*journal))).collect();
         let mut found = connection.begin(&ranges).await?;
-        let missing = ranges.iter().map(|(show, ..)| *show).filter(|show| !found.heads.contains_key(show));
-        let missing: Vec<ShowId> = missing.collect();
+        let missing =
+            ranges.iter().map(|(journal, ..)| *journal).filter(|journal| !found.heads.contains_key(journal));
+        let missing: Vec<JournalId> = missing.collect();
         let (creatable, doubtful) = creatable(&missing, &standings, batch);
         if !creatable.is_empty() {
             found = connection.create(&creatable, &ranges).await?;
         }
-        let mut shows = batch::working(found, &standings);
+        let mut journals = batch::working(found, &standings);
         let mut replies = Vec::with_capacity(batch.len());
         for waiting in batch {
-            replies.push(shows.get_mut(&waiting.show).map(|show| show.handle(waiting.work.clone())));
+            replies
+                .push(journals.get_mut(&waiting.journal).map(|journal| journal.handle(waiting.work.clone())));
         }
-        let changes: Vec<Change<'_>> = shows.iter().filter_map(|(show, of)| of.change(*show)).collect();
+        let changes: Vec<Change<'_>> =
+            journals.iter().filter_map(|(journal, of)| of.change(*journal)).collect();
         let mark = connection.finish(&changes).await?;
-        self.committed(mark, changes.iter().map(|change| change.show))?;
-        let outcome =
-            |(reply, waiting): (Option<Reply>, &PendingRequest)| match (reply, doubtful.get(&waiting.show)) {
-                (Some(reply), Some(incarnation)) => {
-                    Outcome::Doubtful(*incarnation, MarkedReply { reply, mark })
-                }
-                (Some(reply), None) => Outcome::Reply(MarkedReply { reply, mark }),
-                (None, _) => Outcome::Unreadable,
-            };
+        self.committed(mark, changes.iter().map(|change| change.journal))?;
+        let outcome = |(reply, waiting): (Option<Reply>, &PendingRequest)| match (
+            reply,
+            doubtful.get(&waiting.journal),
+        ) {
+            (Some(reply), Some(incarnation)) => Outcome::Doubtful(*incarnation, MarkedReply { reply, mark }),
+            (Some(reply), None) => Outcome::Reply(MarkedReply { reply, mark }),
+            (None, _) => Outcome::Unreadable,
+        };
         Ok(replies.into_iter().zip(batch).map(outcome).collect())
     }
 
@@ -243,22 +247,22 @@ impl Lane {
 }
 
 /// Divides the missing heads into those to create, and those that the store may have lost, each with its incarnation.
-/// A store that has lost entries may have lost a head too, unless the show is newer than the loss.
+/// A store that has lost entries may have lost a head too, unless the journal is newer than the loss.
 fn creatable(
-    missing: &[ShowId],
-    standings: &HashMap<ShowId, Standing>,
+    missing: &[JournalId],
+    standings: &HashMap<JournalId, Standing>,
     batch: &[PendingRequest],
-) -> (Vec<(ShowId, u64)>, HashMap<ShowId, u64>) {
+) -> (Vec<(JournalId, u64)>, HashMap<JournalId, u64>) {
     let (mut creatable, mut doubtful) = (Vec::new(), HashMap::new());
-    for show in missing {
-        let Some(standing) = standings.get(show).filter(|standing| standing.member) else { continue };
-        let mut of_show = batch.iter().filter(|waiting| waiting.show == *show);
-        let restores = of_show.any(|waiting| matches!(waiting.work, Work::Restore(_)));
+    for journal in missing {
+        let Some(standing) = standings.get(journal).filter(|standing| standing.member) else { continue };
+        let mut of_journal = batch.iter().filter(|waiting| waiting.journal == *journal);
+        let restores = of_journal.any(|waiting| matches!(waiting.work, Work::Restore(_)));
         if restores || standing.incarnation == 0 {
             // Incarnation 0 is right for a head that is about to be restored, too: it has not recovered yet.
-            creatable.push((*show, 0));
+            creatable.push((*journal, 0));
         } else {
-            doubtful.insert(*show, standing.incarnation);
+            doubtful.insert(*journal, standing.incarnation);
         }
     }
     (creatable, doubtful)
@@ -267,13 +271,13 @@ fn creatable(
 fn send_reply(deps: &Deps, waiting: PendingRequest, marked: MarkedReply) {
     deps.metrics.answered(&marked.reply.answer);
     if marked.reply.answer == Answer::Unable(Unable::Recovering) {
-        deps.wanted.add(waiting.show);
+        deps.wanted.add(waiting.journal);
     }
     // The sender of the request may have stopped waiting.
     let _ = waiting.answer.send(marked);
 }
 
-/// Handles a request for a show without a head. If the show is newer than the store's loss, creates the head and queues
+/// Handles a request for a journal without a head. If the journal is newer than the store's loss, creates the head and queues
 /// the request again; otherwise answers with `marked`.
 async fn retry_if_new(
     deps: Deps,
@@ -282,11 +286,11 @@ async fn retry_if_new(
     incarnation: u64,
     marked: MarkedReply,
 ) {
-    let show = waiting.show;
+    let journal = waiting.journal;
     let made = async {
-        let is_new = deps.standings.is_new(show).await?;
+        let is_new = deps.standings.is_new(journal).await?;
         if is_new {
-            Journal::new(deps.pool.clone()).create(show, incarnation).await?;
+            JournalStore::new(deps.pool.clone()).create(journal, incarnation).await?;
         }
         anyhow::Ok(is_new)
     };
@@ -297,7 +301,7 @@ async fn retry_if_new(
         (Ok(false), _) => send_reply(&deps, waiting, marked),
         (Ok(true), None) => {}
         (Err(error), _) => {
-            tracing::warn!(%show, error = %format!("{error:#}"), "cannot determine whether the show is new");
+            tracing::warn!(show = %journal, error = %format!("{error:#}"), "cannot determine whether the show is new");
         }
     }
 }

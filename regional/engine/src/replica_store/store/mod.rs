@@ -1,9 +1,9 @@
-//! A region's replicas in its Postgres. One transaction executes the requests of many shows: it locks their heads,
+//! A region's replicas in its Postgres. One transaction executes the requests of many journals: it locks their heads,
 //! reads the marks that the requests refer to, applies the pure rules, writes and commits. For appends that continue a
 //! journal it assumes the head instead, and writes with a compare-and-set.
 //!
 //! Invariants: requests are answered only after the commit; if it failed or its outcome is unknown, there is no answer
-//! and the leader repeats the request (R3, R8). Unreadable rows fail only their own show.
+//! and the leader repeats the request (R3, R8). Unreadable rows fail only their own journal.
 
 mod batch;
 mod fetch;
@@ -12,7 +12,7 @@ mod lane;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::Arc;
 
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use deadpool_postgres::Pool;
 use raft::client::{RegistryClient, RegistryView};
 use replication::replica::Standing;
@@ -22,13 +22,13 @@ use tokio::sync::{Semaphore, mpsc, oneshot};
 use super::commits::Commits;
 use super::recovery_queue::RecoveryQueue;
 use super::{Head, Regional, Reply, Request};
-use crate::journal::Journal;
+use crate::journal::JournalStore;
 use crate::metrics::ReplicaMetrics;
 use crate::session::guard::{Guard, StoreMark};
 use fetch::Fetches;
 use lane::{Lane, PendingRequest};
 
-/// The number of concurrent transactions. Each lane has its own shows, and one builds a transaction while another waits
+/// The number of concurrent transactions. Each lane has its own journals, and one builds a transaction while another waits
 /// for the disk.
 const LANES: usize = 2;
 
@@ -37,15 +37,15 @@ const QUEUE: usize = 4_096;
 /// The capacity of all queues in bytes of entries.
 const QUEUE_BYTES: usize = 64 << 20;
 
-/// The registry's data about a show and this region.
+/// The registry's data about a journal and this region.
 #[async_trait::async_trait]
 pub trait Standings: Send + Sync + 'static {
-    /// The standing by the local copy of the registry. An unknown show has epoch 0 and no replica here.
-    fn standing(&self, show: ShowId) -> Standing;
+    /// The standing by the local copy of the registry. An unknown journal has epoch 0 and no replica here.
+    fn standing(&self, journal: JournalId) -> Standing;
 
-    /// Whether the show was registered after the store's present incarnation began, by a linearizable read. If so, the
-    /// store cannot have lost the show's head.
-    async fn is_new(&self, show: ShowId) -> anyhow::Result<bool>;
+    /// Whether the journal was registered after the store's present incarnation began, by a linearizable read. If so, the
+    /// store cannot have lost the journal's head.
+    async fn is_new(&self, journal: JournalId) -> anyhow::Result<bool>;
 }
 
 /// Reads the standings from the registry.
@@ -58,8 +58,8 @@ pub struct Membership {
 
 #[async_trait::async_trait]
 impl Standings for Membership {
-    fn standing(&self, show: ShowId) -> Standing {
-        let record = self.view.show(show);
+    fn standing(&self, journal: JournalId) -> Standing {
+        let record = self.view.journal(journal);
         let (epoch, member) = record.map_or((0, false), |record| {
             let member = record.replicas.contains(&self.region) || record.prior.contains(&self.region);
             (record.epoch, member)
@@ -69,9 +69,9 @@ impl Standings for Membership {
         Standing { epoch, member, incarnation, disowned: self.view.disowned(&self.region) }
     }
 
-    async fn is_new(&self, show: ShowId) -> anyhow::Result<bool> {
-        // A lost store raises the epoch of every show that the region replicates.
-        Ok(self.registry.get_show(show).await?.is_some_and(|record| record.epoch == 1))
+    async fn is_new(&self, journal: JournalId) -> anyhow::Result<bool> {
+        // A lost store raises the epoch of every journal that the region replicates.
+        Ok(self.registry.get_journal(journal).await?.is_some_and(|record| record.epoch == 1))
     }
 }
 
@@ -100,13 +100,13 @@ pub struct Deps {
     pub guard: Guard,
     pub standings: Arc<dyn Standings>,
     pub metrics: ReplicaMetrics,
-    /// Receives the shows whose replicas could not answer because they must recover.
+    /// Receives the journals whose replicas could not answer because they must recover.
     pub wanted: RecoveryQueue,
     /// Notified of every written head.
     pub commits: Commits,
 }
 
-/// A task for a show's replica.
+/// A task for a journal's replica.
 #[derive(Clone, Debug)]
 pub(super) enum Work {
     Request(Request),
@@ -126,31 +126,31 @@ impl ReplicaStore {
     }
 
     /// Executes one request. `None`: it failed or its outcome is unknown. Waits while the queue is full. The requests
-    /// of a show are executed in the order of the calls, except Fetch.
-    pub async fn execute(&self, show: ShowId, request: Request) -> Option<MarkedReply> {
-        self.execute_later(show, request).await?.await.ok()
+    /// of a journal are executed in the order of the calls, except Fetch.
+    pub async fn execute(&self, journal: JournalId, request: Request) -> Option<MarkedReply> {
+        self.execute_later(journal, request).await?.await.ok()
     }
 
     /// As [`Self::execute`], but returns as soon as the request is queued. The receiver yields the answer.
     pub async fn execute_later(
         &self,
-        show: ShowId,
+        journal: JournalId,
         request: Request,
     ) -> Option<oneshot::Receiver<MarkedReply>> {
         match request {
-            Request::Fetch { ballot, after } => Some(self.0.fetches.enqueue(show, ballot, after)),
-            request => self.enqueue(show, Work::Request(request)).await,
+            Request::Fetch { ballot, after } => Some(self.0.fetches.enqueue(journal, ballot, after)),
+            request => self.enqueue(journal, Work::Request(request)).await,
         }
     }
 
     /// Restores a replica that must recover (R5). Only this process's own recovery may call this.
-    pub async fn restore(&self, show: ShowId, restore: Restore<Regional>) -> Option<MarkedReply> {
-        self.enqueue(show, Work::Restore(restore)).await?.await.ok()
+    pub async fn restore(&self, journal: JournalId, restore: Restore<Regional>) -> Option<MarkedReply> {
+        self.enqueue(journal, Work::Restore(restore)).await?.await.ok()
     }
 
-    /// The present head of the show's journal. `None`: this store has no journal of the show.
-    pub async fn head(&self, show: ShowId) -> anyhow::Result<Option<Head>> {
-        Ok(Journal::new(self.0.deps.pool.clone()).head(show).await?)
+    /// The present head of the journal. `None`: this store does not have the journal.
+    pub async fn head(&self, journal: JournalId) -> anyhow::Result<Option<Head>> {
+        Ok(JournalStore::new(self.0.deps.pool.clone()).head(journal).await?)
     }
 
     pub fn guard(&self) -> &Guard {
@@ -165,18 +165,18 @@ impl ReplicaStore {
         &self.0.deps.metrics
     }
 
-    pub fn standing(&self, show: ShowId) -> Standing {
-        self.0.deps.standings.standing(show)
+    pub fn standing(&self, journal: JournalId) -> Standing {
+        self.0.deps.standings.standing(journal)
     }
 
-    async fn enqueue(&self, show: ShowId, work: Work) -> Option<oneshot::Receiver<MarkedReply>> {
+    async fn enqueue(&self, journal: JournalId, work: Work) -> Option<oneshot::Receiver<MarkedReply>> {
         let weight = u32::try_from(work.weight().min(QUEUE_BYTES)).ok()?;
         let room = self.0.bytes.clone().acquire_many_owned(weight).await.ok()?;
         let (answer, marked) = oneshot::channel();
         let mut hasher = DefaultHasher::new();
-        show.hash(&mut hasher);
+        journal.hash(&mut hasher);
         let lane = usize::try_from(hasher.finish() % LANES as u64).unwrap_or(0);
-        self.0.lanes[lane].send(PendingRequest { show, work, answer, _room: room }).await.ok()?;
+        self.0.lanes[lane].send(PendingRequest { journal, work, answer, _room: room }).await.ok()?;
         Some(marked)
     }
 }

@@ -1,5 +1,5 @@
 //! Compares replicas in Postgres with replicas in memory: the same requests, lost, duplicated, delayed and reordered,
-//! must lead to the same answers and journals. Real leaders send the requests, several of one show at once.
+//! must lead to the same answers and journals. Real leaders send the requests, several of one journal at once.
 //!
 //! `REPLICA_SEEDS` sets the number of random schedules; `REPLICA_SEED` runs a single one.
 
@@ -15,25 +15,25 @@ use replication::memory::Store;
 use replication::{Effect, Leader, Limits, Strict, Term};
 
 use super::*;
-use crate::replica_store::wire::{self, ShowRequest};
+use crate::replica_store::wire::{self, JournalRequest};
 
 const REGIONS: [&str; 3] = ["ap", "eu", "us"];
 const STEPS: usize = 150;
 
 /// The replicas of one region, in memory and in Postgres.
 struct Twin {
-    memory: BTreeMap<ShowId, Store<Regional>>,
+    memory: BTreeMap<JournalId, Store<Regional>>,
     postgres: ReplicaStore,
 }
 
 struct World {
     random: SmallRng,
-    shows: Vec<ShowId>,
+    journals: Vec<JournalId>,
     twins: BTreeMap<RegionName, Twin>,
     /// The newest leader is the last.
-    leaders: Vec<(ShowId, Leader<Regional>)>,
-    requests: Vec<(RegionName, ShowId, Request)>,
-    answers: Vec<(RegionName, ShowId, Reply)>,
+    leaders: Vec<(JournalId, Leader<Regional>)>,
+    requests: Vec<(RegionName, JournalId, Request)>,
+    answers: Vec<(RegionName, JournalId, Reply)>,
     epoch: u64,
     now: u64,
     committed: usize,
@@ -51,7 +51,7 @@ impl World {
         }
         Self {
             random: SmallRng::seed_from_u64(seed),
-            shows: (0..3).map(|_| ShowId::new(&region("eu"))).collect(),
+            journals: (0..3).map(|_| common::JournalId::from(common::ShowId::new(&region("eu")))).collect(),
             twins,
             leaders: Vec::new(),
             requests: Vec::new(),
@@ -68,7 +68,7 @@ impl World {
     }
 
     fn lead(&mut self) {
-        let show = *self.shows.choose(&mut self.random).unwrap();
+        let journal = *self.journals.choose(&mut self.random).unwrap();
         self.epoch += self.random.random_range(0..2);
         let attempt = self.random.random_range(1..1_000_000);
         let replicas = Self::replicas();
@@ -82,17 +82,17 @@ impl World {
         // Low limits, so that leaders read entries back from their own store and split them over several messages.
         let limits = Limits { message: 300, kept: 400, under_way: 8 };
         let (leader, effects) = Leader::start(Strict, limits, term);
-        self.leaders.push((show, leader));
+        self.leaders.push((journal, leader));
         if self.leaders.len() > 6 {
             self.leaders.remove(0);
         }
-        self.take(show, effects);
+        self.take(journal, effects);
     }
 
-    fn take(&mut self, show: ShowId, effects: Vec<Effect<Regional>>) {
+    fn take(&mut self, journal: JournalId, effects: Vec<Effect<Regional>>) {
         for effect in effects {
             match effect {
-                Effect::Send { to, request } => self.requests.push((to, show, request)),
+                Effect::Send { to, request } => self.requests.push((to, journal, request)),
                 Effect::Committed { .. } => self.committed += 1,
                 Effect::Chosen { .. } | Effect::Settled { .. } | Effect::Stopped(_) => {}
             }
@@ -107,18 +107,18 @@ impl World {
         else {
             return self.lead();
         };
-        let (show, now) = (self.leaders[at].0, self.now);
+        let (journal, now) = (self.leaders[at].0, self.now);
         let text = format!("{:x}", self.random.random::<u128>()).repeat(self.random.random_range(0..4));
         let leader = &mut self.leaders[at].1;
         let effects = match self.random.random_range(0..12) {
-            _ if leader.is_chosen() => leader.begin(payload(show, "led"), now),
+            _ if leader.is_chosen() => leader.begin(payload(journal, "led"), now),
             0 => return self.lead(),
             1..=2 => leader.resend_all(),
             3..=4 => leader.tick(now),
             5 => leader.own_unknown(),
-            _ => leader.propose(payload(show, &text)).map(|(_, effects)| effects).unwrap_or_default(),
+            _ => leader.propose(payload(journal, &text)).map(|(_, effects)| effects).unwrap_or_default(),
         };
-        self.take(show, effects);
+        self.take(journal, effects);
     }
 
     /// Delivers some of the requests for one region, in random order; duplicates some and loses others.
@@ -129,20 +129,20 @@ impl World {
             let of_region: Vec<usize> =
                 (0..self.requests.len()).filter(|at| self.requests[*at].0 == to).collect();
             let Some(at) = of_region.choose(&mut self.random) else { break };
-            let (_, show, request) = match self.random.random_range(0..10) {
+            let (_, journal, request) = match self.random.random_range(0..10) {
                 0 => self.requests[*at].clone(),
                 _ => self.requests.swap_remove(*at),
             };
             if !self.random.random_ratio(1, 10) {
-                batch.push((show, request));
+                batch.push((journal, request));
             }
         }
         let twin = self.twins.get_mut(&to).unwrap();
         let mut marked: Vec<(Pending, Reply)> = Vec::new();
-        for (show, request) in &batch {
+        for (journal, request) in &batch {
             // Encodes and decodes the request, as the real stream does.
-            let message = wire::show_request(*show, request.clone()).encode_to_vec();
-            let decoded: ShowRequest =
+            let message = wire::journal_request(*journal, request.clone()).encode_to_vec();
+            let decoded: JournalRequest =
                 proto::Request::decode(message.as_slice()).unwrap().try_into().unwrap();
             // A Fetch bypasses the queue of the writing requests, so these must finish first.
             let is_fetch = matches!(request, Request::Fetch { .. });
@@ -151,22 +151,23 @@ impl World {
                     settle(marked).await;
                 }
             }
-            let later = twin.postgres.execute_later(decoded.show, decoded.request.unwrap()).await.unwrap();
+            let later = twin.postgres.execute_later(decoded.journal, decoded.request.unwrap()).await.unwrap();
             let mut pending = Pending::Later(later);
             if is_fetch {
                 settle(&mut pending).await;
             }
-            let memory = twin.memory.entry(*show).or_insert_with(|| Store::empty(0));
-            marked.push((pending, memory.handle(Strict, Fixed::member().standing(*show), request.clone())));
+            let memory = twin.memory.entry(*journal).or_insert_with(|| Store::empty(0));
+            marked
+                .push((pending, memory.handle(Strict, Fixed::member().standing(*journal), request.clone())));
         }
-        for ((mut pending, expected), (show, request)) in marked.into_iter().zip(batch) {
+        for ((mut pending, expected), (journal, request)) in marked.into_iter().zip(batch) {
             let reply = settle(&mut pending).await;
-            let (reply, expected) = (wire::answered(show, reply), wire::answered(show, expected));
-            let (show, reply) = wire::reply(reply).unwrap();
-            assert_eq!((show, reply.clone()), wire::reply(expected).unwrap(), "to {request:?} at {to}");
+            let (reply, expected) = (wire::answered(journal, reply), wire::answered(journal, expected));
+            let (journal, reply) = wire::reply(reply).unwrap();
+            assert_eq!((journal, reply.clone()), wire::reply(expected).unwrap(), "to {request:?} at {to}");
             *self.seen.entry(name(&reply.answer)).or_default() += 1;
             if !self.random.random_ratio(1, 10) {
-                self.answers.push((to.clone(), show, reply));
+                self.answers.push((to.clone(), journal, reply));
             }
         }
     }
@@ -177,22 +178,22 @@ impl World {
                 return;
             }
             let at = self.random.random_range(0..self.answers.len());
-            let (from, show, reply) = self.answers.swap_remove(at);
+            let (from, journal, reply) = self.answers.swap_remove(at);
             let mut effects = Vec::new();
-            for (_, leader) in self.leaders.iter_mut().filter(|(of, _)| *of == show) {
+            for (_, leader) in self.leaders.iter_mut().filter(|(of, _)| *of == journal) {
                 effects.extend(leader.answered(&from, reply.clone()));
             }
-            self.take(show, effects);
+            self.take(journal, effects);
         }
     }
 
     async fn same_journals(&self) {
         for (region, twin) in &self.twins {
-            for (show, memory) in &twin.memory {
-                let head = twin.postgres.head(*show).await.unwrap().unwrap_or_else(|| Head::empty(0));
+            for (journal, memory) in &twin.memory {
+                let head = twin.postgres.head(*journal).await.unwrap().unwrap_or_else(|| Head::empty(0));
                 assert_eq!(head, memory.head, "{region}");
                 let fetch = Request::Fetch { ballot: ballot(1, 1, 1), after: 0 };
-                let marked = twin.postgres.execute(*show, fetch).await.unwrap();
+                let marked = twin.postgres.execute(*journal, fetch).await.unwrap();
                 let Answer::Entries { entries, .. } = marked.reply.answer else { panic!("expected entries") };
                 assert_eq!(entries, memory.entries, "{region}");
             }

@@ -10,7 +10,7 @@ mod wire;
 use std::sync::Mutex;
 
 use bytes::Bytes;
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use deadpool_postgres::Pool;
 use jiff::Timestamp;
 use replication::Ballot;
@@ -30,12 +30,12 @@ pub fn region(name: &str) -> RegionName {
     name.parse().unwrap()
 }
 
-pub fn payload(show: ShowId, text: &str) -> Payload {
+pub fn payload(journal: JournalId, text: &str) -> Payload {
     let at = Timestamp::from_microsecond(1_700_000_000_000_000).unwrap();
-    Payload { show, at, format: 1, events: Bytes::copy_from_slice(text.as_bytes()) }
+    Payload { journal, at, format: 1, events: Bytes::copy_from_slice(text.as_bytes()) }
 }
 
-/// A registry stub that returns the same standing for every show.
+/// A registry stub that returns the same standing for every journal.
 pub struct Fixed {
     pub standing: Mutex<Standing>,
     pub is_new: bool,
@@ -50,11 +50,11 @@ impl Fixed {
 
 #[async_trait::async_trait]
 impl Standings for Fixed {
-    fn standing(&self, _: ShowId) -> Standing {
+    fn standing(&self, _: JournalId) -> Standing {
         *self.standing.lock().unwrap()
     }
 
-    async fn is_new(&self, _: ShowId) -> anyhow::Result<bool> {
+    async fn is_new(&self, _: JournalId) -> anyhow::Result<bool> {
         Ok(self.is_new)
     }
 }
@@ -72,10 +72,16 @@ pub fn store(pool: &Pool, standings: std::sync::Arc<dyn Standings>, guard: Guard
 }
 
 /// Returns an Append of `texts` after `prev`, all under `ballot`, and the mark of its last entry.
-pub fn append(show: ShowId, ballot: Ballot, prev: Mark, texts: &[&str], committed: u64) -> (Append, Mark) {
+pub fn append(
+    journal: JournalId,
+    ballot: Ballot,
+    prev: Mark,
+    texts: &[&str],
+    committed: u64,
+) -> (Append, Mark) {
     let (mut last, mut entries) = (prev.clone(), Vec::new());
     for text in texts {
-        let entry = last.next(ballot, payload(show, text));
+        let entry = last.next(ballot, payload(journal, text));
         last = entry.mark();
         entries.push(entry);
     }

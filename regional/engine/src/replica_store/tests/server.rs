@@ -71,8 +71,8 @@ fn hello(from: &str, to: &str) -> Hello {
     Hello { from: region(from), to: region(to), session: 7, known_position: None }
 }
 
-fn some_show() -> ShowId {
-    ShowId::new(&region("eu"))
+fn some_journal() -> JournalId {
+    common::JournalId::from(common::ShowId::new(&region("eu")))
 }
 
 fn code(error: &anyhow::Error) -> Code {
@@ -120,11 +120,11 @@ async fn invalid_requests_are_rejected_and_counted_without_affecting_others() {
         link::open_raw(&port.url, proto::Hello { from: "?".into(), ..hello("us", "eu").into() }).await;
     assert_eq!((code(&error.map(drop).unwrap_err()), port.refused("malformed")), (Code::InvalidArgument, 1));
 
-    // In one stream, an unreadable request is answered with an error for its show, and the others normally.
+    // In one stream, an unreadable request is answered with an error for its journal, and the others normally.
     let (sending, mut receiving) = port.with(hello("us", "eu")).await.unwrap();
-    let (good, bad) = (some_show(), some_show());
+    let (good, bad) = (some_journal(), some_journal());
     let (message, _) = append(good, ballot(1, 1, 1), Mark::default(), &["one"], 0);
-    let mut broken = wire::show_request(
+    let mut broken = wire::journal_request(
         bad,
         Request::Append(append(bad, ballot(1, 1, 1), Mark::default(), &["one"], 0).0),
     );
@@ -132,11 +132,13 @@ async fn invalid_requests_are_rejected_and_counted_without_affecting_others() {
         append.entries[0].format = 9;
     }
     let unanswerable = proto::Request { show_id: bytes::Bytes::from_static(b"short"), ..broken.clone() };
-    let requests = vec![broken, unanswerable, wire::show_request(good, Request::Append(message))];
+    let requests = vec![broken, unanswerable, wire::journal_request(good, Request::Append(message))];
     sending.raw(proto::Requests { hello: None, requests }).await;
     let mut marked = BTreeMap::new();
     while marked.len() < 2 {
-        marked.extend(receiving.next().await.unwrap().into_iter().map(|(show, reply)| (show, reply.answer)));
+        marked.extend(
+            receiving.next().await.unwrap().into_iter().map(|(journal, reply)| (journal, reply.answer)),
+        );
     }
     assert_eq!(marked[&bad], Answer::Unable(Unable::Malformed));
     assert_eq!(marked[&good], Answer::Appended { upto: 1, sent: 7 });
@@ -177,8 +179,8 @@ async fn a_higher_store_position_reported_by_a_peer_is_trusted() {
     let database = crate::testing::Database::start().await;
     let port = Port::open("eu", database.pool.clone()).await;
     let (sending, mut receiving) = port.with(hello("us", "eu")).await.unwrap();
-    let show = some_show();
-    sending.send(vec![(show, Request::Prepare { ballot: ballot(1, 1, 1) })]).await.unwrap();
+    let journal = some_journal();
+    sending.send(vec![(journal, Request::Prepare { ballot: ballot(1, 1, 1) })]).await.unwrap();
     receiving.next().await.unwrap();
     let known = receiving.store.unwrap();
     assert!(port.with(Hello { known_position: Some(known), ..hello("us", "eu") }).await.is_ok());
@@ -192,16 +194,16 @@ async fn a_higher_store_position_reported_by_a_peer_is_trusted() {
         port.with(Hello { known_position: further, ..hello("us", "eu") }).await.map(drop).unwrap_err();
     assert_eq!(code(&error), Code::Unavailable);
     assert!(port.store.guard().lost().is_some());
-    assert_eq!(port.store.execute(show, Request::Prepare { ballot: ballot(1, 2, 1) }).await, None);
+    assert_eq!(port.store.execute(journal, Request::Prepare { ballot: ballot(1, 2, 1) }).await, None);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_store_without_peers_to_recover_from_waits_for_an_operator() {
     let database = crate::testing::Database::start().await;
     let port = Port::open("ap", database.pool.clone()).await;
-    let show = some_show();
-    let (message, last) = append(show, ballot(1, 1, 1), Mark::default(), &["one"], 0);
-    port.store.execute(show, Request::Append(message)).await.unwrap();
+    let journal = some_journal();
+    let (message, last) = append(journal, ballot(1, 1, 1), Mark::default(), &["one"], 0);
+    port.store.execute(journal, Request::Append(message)).await.unwrap();
     let recover = |incarnation: u64| {
         *port.standings.standing.lock().unwrap() =
             Standing { epoch: 2, member: true, incarnation, disowned: 0 };
@@ -220,7 +222,7 @@ async fn a_store_without_peers_to_recover_from_waits_for_an_operator() {
         (stop.drop_guard(), halts)
     };
     let prepare = async || {
-        let marked = port.store.execute(show, Request::Prepare { ballot: ballot(2, 1, 1) }).await;
+        let marked = port.store.execute(journal, Request::Prepare { ballot: ballot(2, 1, 1) }).await;
         marked.unwrap().reply.answer
     };
     let first = recover(1);
@@ -250,7 +252,7 @@ struct FixedRecords {
 
 #[async_trait::async_trait]
 impl Records for FixedRecords {
-    async fn term(&self, _: ShowId) -> anyhow::Result<Option<Term<Regional>>> {
+    async fn term(&self, _: JournalId) -> anyhow::Result<Option<Term<Regional>>> {
         let replicas: BTreeSet<RegionName> = self.ports.keys().cloned().collect();
         let incarnation = |name: &RegionName| if *name == region("ap") { self.incarnation } else { 0 };
         let incarnations = replicas.iter().map(|name| (name.clone(), incarnation(name))).collect();
@@ -276,14 +278,14 @@ async fn a_store_that_lost_its_tail_recovers_from_peers_and_votes_again() {
         let url = server.create_migrated(name, Schema::Regional).await;
         ports.insert(region(name), Port::open(name, migrations::pool(&url, 8).unwrap()).await);
     }
-    let shows: Vec<ShowId> = (0..150).map(|_| some_show()).collect();
+    let journals: Vec<JournalId> = (0..150).map(|_| some_journal()).collect();
     let b = ballot(1, 1, 1);
     let texts: Vec<String> = (0..5).map(|at| format!("{at}").repeat(1_000)).collect();
     let texts: Vec<&str> = texts.iter().map(String::as_str).collect();
-    for (at, show) in shows.iter().enumerate() {
-        let (message, _) = append(*show, b, Mark::default(), &texts, 0);
+    for (at, journal) in journals.iter().enumerate() {
+        let (message, _) = append(*journal, b, Mark::default(), &texts, 0);
         for (name, port) in &ports {
-            // ap has lost everything, some entries or nothing. eu has all entries, and us lacks every fourth show:
+            // ap has lost everything, some entries or nothing. eu has all entries, and us lacks every fourth journal:
             // before the loss, a majority had every entry.
             let held = if *name == region("ap") { at % 6 } else { 5 };
             if held == 0 || (*name == region("us") && at % 4 == 3) {
@@ -291,7 +293,7 @@ async fn a_store_that_lost_its_tail_recovers_from_peers_and_votes_again() {
             }
             let entries = message.entries[..held].to_vec();
             let request = Request::Append(Append { entries, ..message.clone() });
-            port.store.execute(*show, request).await.unwrap();
+            port.store.execute(*journal, request).await.unwrap();
         }
     }
     let ap = &ports[&region("ap")];
@@ -300,9 +302,9 @@ async fn a_store_that_lost_its_tail_recovers_from_peers_and_votes_again() {
         *port.standings.standing.lock().unwrap() =
             Standing { epoch: 2, member: true, incarnation, disowned: 0 };
     }
-    // The first request for a show reveals that its head is missing.
-    for show in &shows {
-        let marked = ap.store.execute(*show, Request::Prepare { ballot: ballot(2, 1, 1) }).await.unwrap();
+    // The first request for a journal reveals that its head is missing.
+    for journal in &journals {
+        let marked = ap.store.execute(*journal, Request::Prepare { ballot: ballot(2, 1, 1) }).await.unwrap();
         assert_eq!(marked.reply.answer, Answer::Unable(Unable::Recovering));
     }
     let stop = CancellationToken::new();
@@ -321,21 +323,21 @@ async fn a_store_that_lost_its_tail_recovers_from_peers_and_votes_again() {
     tokio::spawn(recovery::run(deps));
     let _stop = stop.drop_guard();
     let deadline = Instant::now() + PATIENCE;
-    for show in &shows {
+    for journal in &journals {
         let answer = loop {
             let prepare = Request::Prepare { ballot: ballot(2, 1, 1) };
-            match ap.store.execute(*show, prepare).await.unwrap().reply.answer {
+            match ap.store.execute(*journal, prepare).await.unwrap().reply.answer {
                 Answer::Unable(Unable::Recovering) => {}
                 answer => break answer,
             }
-            assert!(Instant::now() < deadline, "{show} does not recover");
+            assert!(Instant::now() < deadline, "{journal} does not recover");
             tokio::time::sleep(Duration::from_millis(10)).await;
         };
         let Answer::Promise { head } = answer else { panic!("{answer:?}") };
         assert_eq!((head.incarnation, head.last.seq), (1, 5));
         // The other regions have promised the new epoch, which fences the promises that ap may have lost.
         for name in ["eu", "us"] {
-            let head = ports[&region(name)].store.head(*show).await.unwrap().unwrap();
+            let head = ports[&region(name)].store.head(*journal).await.unwrap().unwrap();
             assert!(head.promised >= ballot(2, 0, 0), "{name}");
         }
     }

@@ -4,15 +4,15 @@ use prost::Message;
 use replication::Unable;
 
 use super::*;
-use crate::replica_store::wire::{self, Hello, ReportedPosition, ShowRequest};
+use crate::replica_store::wire::{self, Hello, JournalRequest, ReportedPosition};
 
-fn show() -> ShowId {
-    ShowId::new(&region("eu"))
+fn journal() -> JournalId {
+    common::JournalId::from(common::ShowId::new(&region("eu")))
 }
 
-fn some_requests(show: ShowId) -> Vec<Request> {
-    let (first, mark) = append(show, ballot(1, 2, 3), Mark::default(), &["a", ""], 0);
-    let (next, _) = append(show, ballot(2, 1, 9), mark, &["b"], 2);
+fn some_requests(journal: JournalId) -> Vec<Request> {
+    let (first, mark) = append(journal, ballot(1, 2, 3), Mark::default(), &["a", ""], 0);
+    let (next, _) = append(journal, ballot(2, 1, 9), mark, &["b"], 2);
     vec![
         Request::Prepare { ballot: ballot(4, 5, 6) },
         Request::Append(first.clone()),
@@ -23,23 +23,23 @@ fn some_requests(show: ShowId) -> Vec<Request> {
     ]
 }
 
-fn read(message: &proto::Request) -> Result<ShowRequest, wire::BadMessage> {
+fn read(message: &proto::Request) -> Result<JournalRequest, wire::BadMessage> {
     proto::Request::decode(message.encode_to_vec().as_slice()).unwrap().try_into()
 }
 
 #[test]
 fn requests_round_trip() {
-    let show = show();
-    for request in some_requests(show) {
-        let decoded = read(&wire::show_request(show, request.clone())).unwrap();
-        assert_eq!((decoded.show, decoded.request), (show, Ok(request)));
+    let journal = journal();
+    for request in some_requests(journal) {
+        let decoded = read(&wire::journal_request(journal, request.clone())).unwrap();
+        assert_eq!((decoded.journal, decoded.request), (journal, Ok(request)));
     }
 }
 
 #[test]
 fn responses_round_trip() {
-    let show = show();
-    let (message, last) = append(show, ballot(1, 2, 3), Mark::default(), &["a", "b"], 0);
+    let journal = journal();
+    let (message, last) = append(journal, ballot(1, 2, 3), Mark::default(), &["a", "b"], 0);
     let head = Head { incarnation: 3, promised: ballot(2, 2, 2), last: last.clone(), committed: 1 };
     let entries = message.entries;
     let mut answers = vec![
@@ -56,24 +56,24 @@ fn responses_round_trip() {
     answers.extend([NotReplica, Recovering, Malformed, Contradiction, Unknown].map(Answer::Unable));
     for answer in answers {
         let reply = Reply { incarnation: 5, ballot: ballot(7, 8, 9), answer };
-        assert_eq!(wire::reply(wire::answered(show, reply.clone())), Ok((show, reply)));
+        assert_eq!(wire::reply(wire::answered(journal, reply.clone())), Ok((journal, reply)));
     }
 }
 
 #[test]
 fn malformed_messages_are_rejected() {
-    let show = show();
+    let journal = journal();
     let whole = |change: fn(&mut proto::Request)| {
-        let mut message = wire::show_request(show, some_requests(show).remove(2));
+        let mut message = wire::journal_request(journal, some_requests(journal).remove(2));
         change(&mut message);
         read(&message)
     };
-    // Without the show or a valid ballot no answer is possible.
+    // Without the journal or a valid ballot no answer is possible.
     assert!(whole(|m| m.show_id.truncate(15)).is_err());
     assert!(whole(|m| m.ballot = None).is_err());
     assert!(whole(|m| m.ballot.as_mut().unwrap().epoch = u64::MAX).is_err());
     assert!(whole(|m| m.ballot = Some(Ballot::ARCHIVED.into())).is_err());
-    // Other invalid requests are answered with an error for their show.
+    // Other invalid requests are answered with an error for their journal.
     let alone = |change: fn(&mut proto::Request)| whole(change).unwrap().request.is_err();
     assert!(!alone(|_| ()));
     assert!(alone(|m| m.kind = None));
@@ -113,10 +113,11 @@ fn a_hello_of_another_version_is_refused() {
 
 #[test]
 fn an_entry_has_the_same_hash_as_in_the_journal() {
-    let show = show();
-    let entry = Mark::default().next(ballot(1, 2, 3), payload(show, "[]"));
-    let hash = crate::journal::chain(&[], show, 1, ballot(1, 2, 3), 1, b"[]");
+    let journal = journal();
+    let entry = Mark::default().next(ballot(1, 2, 3), payload(journal, "[]"));
+    let hash = crate::journal::chain(&[], journal, 1, ballot(1, 2, 3), 1, b"[]");
     assert_eq!(entry.digest.as_slice(), hash);
-    let other = Mark::default().next(ballot(1, 2, 3), payload(ShowId::new(&region("eu")), "[]"));
+    let other = Mark::default()
+        .next(ballot(1, 2, 3), payload(common::JournalId::from(common::ShowId::new(&region("eu"))), "[]"));
     assert_ne!(entry.digest, other.digest, "the hash covers the show");
 }
