@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use arc_swap::ArcSwapOption;
 use common::brand::{Brand, BrandList, ListedBrand};
-use common::{CinemaId, CompanyId, JournalKind};
+use common::{CinemaId, CompanyId, DayId};
 use http::uri::Authority;
 use http::{HeaderMap, Uri, header};
 use tokio::sync::Mutex;
@@ -91,10 +91,7 @@ impl Brands {
         active.next().filter(|_| active.next().is_none()).map(|listed| &listed.brand)
     }
 
-    /// The cinema that an id names by itself. That of a show does not.
-    pub fn cinema_in(&self, id: &str) -> Option<CinemaId> {
-        let Some(journal) = common::journal_in(id) else { return id.parse().ok() };
-        let JournalKind::Day(day) = journal.kind() else { return None };
+    pub fn cinema_of(&self, day: DayId) -> Option<CinemaId> {
         let date = day.date()?;
         self.all.iter().flat_map(|listed| &listed.cinema_ids).copied().find(|cinema| cinema.day(date) == day)
     }

@@ -61,13 +61,16 @@ pub async fn page(
     let (brands, host) = (&visit.brands, visit.host().map(|listed| &listed.brand));
     let mut answers = visit.api.answers(address, id, host.map(|brand| brand.company_id)).await;
     let general = host.or_else(|| brands.single());
-    let is_show = |journal: JournalId| matches!(journal.kind(), JournalKind::Show(_));
-    let cinema = if pattern == "/shows/{id}" {
-        add_details(&visit.api, &mut answers).await
-    } else if general.is_none() && !brands.all.is_empty() && id.parse().is_ok_and(is_show) {
-        visit.api.get::<ShowPlace>(&format!("/v1/shows/{id}")).await.map(|show| show.cinema_id)
-    } else {
-        came_from.or_else(|| brands.cinema_in(id))
+    let needs_owner = general.is_none() && !brands.all.is_empty();
+    let cinema = match common::journal_in(id).map(JournalId::kind) {
+        _ if pattern == "/shows/{id}" => add_details(&visit.api, &mut answers).await,
+        Some(JournalKind::Show(_)) if needs_owner && id.starts_with(JournalId::PREFIX) => {
+            visit.api.get::<ShowPlace>(&format!("/v1/shows/{id}")).await.map(|show| show.cinema_id)
+        }
+        Some(JournalKind::Day(day)) => came_from.or_else(|| brands.cinema_of(day)),
+        Some(JournalKind::Show(_) | JournalKind::Book(_) | JournalKind::Records(_)) | None => {
+            came_from.or_else(|| id.parse().ok())
+        }
     };
     let owner =
         cinema.and_then(|cinema| brands.of_cinema(cinema)).or_else(|| brands.of_company(id.parse().ok()?));
