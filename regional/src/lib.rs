@@ -1,10 +1,10 @@
 //! The service of one region: cinemas, halls, shows, reservations, payments, tickets and check-in.
 //!
 //! A reservation passes through `reservations` (HTTP) and `engine`, which responds after its journal entry is
-//! committed. `projection` folds the journals into read models, and `payments` settles payments whose outcome is
-//! still unknown.
+//! committed. `projection` folds the journals into read models, and `reconciler` finishes the work that a request
+//! has left open.
 //!
-//! The modules form one order, which `layers.rs` lists and tests: shared parts, features, and what starts them. `wiring`
+//! The modules form one order, which `layers.rs` lists and tests: six groups, then what starts them. `wiring`
 //! lists the features, and `feature` says what each one states about itself.
 //!
 //! Invariant: this crate accesses no other region's database and does not depend on the gateway.
@@ -15,8 +15,8 @@ mod box_office;
 pub mod catalogue;
 #[cfg(test)]
 mod layers;
+mod legacy;
 mod master_key;
-mod means;
 pub mod outputs;
 pub mod runtime;
 pub mod sales;

@@ -71,12 +71,12 @@ def regional_filters(files: Sequence[str], workspace: Sequence[Package]) -> list
     features = set()
     for file in files:
         if "regional" in edited([file], workspace):
-            module = file.removeprefix("regional/src/").split("/")[0]
-            if not is_tested_feature(ROOT / "regional/src" / module):
+            module = "/".join(file.removeprefix("regional/src/").split("/")[:2])
+            if module.startswith("runtime/") or not is_tested_feature(ROOT / "regional/src" / module):
                 return []
-            features.add(module.removesuffix(".rs"))
+            features.add(module.removesuffix(".rs").replace("/", "::"))
     # These two check all features: the order of their imports, and their permissions.
-    return [f"{module}::" for module in sorted(features | {"layers", "rights"})]
+    return [f"{module}::" for module in sorted(features | {"layers", "catalogue::rights"})]
 
 
 def is_tested_feature(module: Path) -> bool:

@@ -40,15 +40,18 @@ GROUPS = (
     Group(
         "selling",
         (
-            *within("regional/", "src/ texts/ show/ engine/ ledger/ tools/"),
-            *("global/texts/", "src/regions.rs"),
+            *within("regional/", "src/ domain/ engine/ ledger/ tools/"),
+            *("locales/", "gateway/templates/", "src/regions.rs"),
             *("common/", "global/src/", "global/policy/", "gateway/src/", "src/provider/", "tests/platform/", "tests/papers/"),
         ),
         platforms=("three_regions", "one_region_with_expiring_reservations", "one_region_without_secrets_in_logs"),
     ),
     Group(
         "pages",
-        ("gateway/web/", "src/seed/", "gateway/src/pages/", "scripts/test-pages", "scripts/chromium", *scenarios("browser.rs")),
+        (
+            *within("gateway/", "web/ src/pages/ templates/"),
+            *("locales/en/pages.ftl", "src/seed/", "scripts/test-pages", "scripts/chromium", *scenarios("browser.rs")),
+        ),
         platforms=("three_regions_in_a_browser", "one_region_on_its_first_day"),
     ),
     Group(
@@ -56,8 +59,10 @@ GROUPS = (
         (
             *REPLICATION,
             *("tests/bench/src/", "regional/tools/"),
-            *within("regional/src/", "global_feed/ guests/ operators/ restores/ service/ stand_in.rs"),
-            *("global/src/feed/", "gateway/src/proxy/", "tests/chaos/", "tests/history/", "tests/failover/", "helm/marquee/"),
+            *within("regional/src/", "catalogue/global_feed/ catalogue/restores/ sales/guests/"),
+            *within("regional/src/", "back_office/operators/ service/ runtime/stand_in.rs"),
+            *within("global/src/", "feed/ runtime/feed.rs runtime/publisher.rs"),
+            *("gateway/src/proxy/", "tests/chaos/", "tests/history/", "tests/failover/", "helm/marquee/"),
             *scenarios("given_up.rs global_away.rs counter_away.rs journals.rs restore.rs stranger.rs tunnel.rs"),
         ),
         platforms=(
@@ -70,7 +75,7 @@ GROUPS = (
     ),
     Group(
         "models",
-        (*REPLICATION, *within("regional/", "model/ sim/ show/ ledger/"), "tests/history/"),
+        (*REPLICATION, *within("regional/", "model/ sim/ domain/ ledger/"), "tests/history/"),
         packages=("protocol-model",),
         jobs=("test: simulation/it, many seeds",),
     ),

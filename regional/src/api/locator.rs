@@ -1,7 +1,8 @@
 //! Finds the cinema of the id in a path, for callers with a grant for one company or cinema.
 
 use common::authz::Locator;
-use common::{CinemaId, CompanyId, HallId, JournalKind, Problem, ShiftId, ShowId};
+use common::{CinemaId, CompanyId, GiftCodeId, HallId, JournalId, Problem, ShiftId};
+use domain::JournalState;
 use engine::leaders::LeaderError;
 use http::StatusCode;
 
@@ -16,7 +17,10 @@ pub(super) struct Cinemas(pub App);
 impl Locator for Cinemas {
     async fn cinema_of(&self, id: &str) -> Result<Option<CinemaId>, Problem> {
         let app = &self.0;
-        if let Some(journal) = common::show_in(id) {
+        if let Ok(code) = id.parse::<GiftCodeId>() {
+            return Ok(Some(code.book().cinema()));
+        }
+        if let Some(journal) = common::journal_in(id) {
             return of_journal(app, journal).await;
         }
         let (found, home) = if let Ok(hall) = id.parse::<HallId>() {
@@ -39,15 +43,11 @@ impl Locator for Cinemas {
     }
 }
 
-/// A show's leader has its cinema in memory, and the handler needs that leader anyway.
-async fn of_journal(app: &App, journal: ShowId) -> Result<Option<CinemaId>, Problem> {
-    match journal.kind() {
-        JournalKind::Show | JournalKind::Day(_) => match app.engine.leaders.get(journal).await {
-            Ok(handle) => Ok(Some(handle.read(|show| show.plan.facts.cinema))),
-            Err(LeaderError::NoShow) => Ok(None),
-            Err(error) => Err(error.into()),
-        },
-        JournalKind::Book(cinema) => Ok(Some(cinema)),
-        JournalKind::Cinema(_) | JournalKind::Posters => Ok(None),
+/// A journal's leader has its cinema in memory, and the handler needs that leader anyway.
+async fn of_journal(app: &App, journal: JournalId) -> Result<Option<CinemaId>, Problem> {
+    match app.engine.leaders.journal(journal).await {
+        Ok(handle) => Ok(handle.read(JournalState::cinema)),
+        Err(LeaderError::NoJournal) => Ok(None),
+        Err(error) => Err(error.into()),
     }
 }

@@ -37,7 +37,7 @@ pub fn router(app: &App) -> anyhow::Result<(Router, OpenApi)> {
         .with_devices(crate::box_office::devices::Enrolled(app.clone()))
         .open_to_one_order(&[("GET", "/v1/reservations")]);
     let routes = routes().route_layer(from_fn_with_state(app.clone(), crate::sales::guests::act_for_guest));
-    let (router, document) = build(routes, app.authority().clone(), permissions)?;
+    let (router, document) = build(routes, app.authority.clone(), permissions)?;
     Ok((router.with_state(app.clone()), document))
 }
 

@@ -20,6 +20,7 @@ use uuid::Uuid;
 
 use crate::runtime::app::App;
 use crate::runtime::feature::Feature;
+use crate::runtime::global;
 use crate::runtime::outage::db_failed;
 
 pub const FEATURE: Feature = Feature { tasks, ..Feature::NONE };
@@ -56,7 +57,7 @@ fn master_key(app: &App) -> Result<SealingKey, Problem> {
 
 fn global_away() -> Problem {
     let detail = "the account has changed or is new here, and the global service cannot be reached";
-    Problem::unavailable("global-unavailable", detail, 2)
+    global::unavailable(detail)
 }
 
 /// 503 if the region has no current copy and cannot get one.
@@ -88,7 +89,7 @@ pub async fn names(app: &App, users: &[UserId]) -> Result<HashMap<UserId, String
 async fn stored(app: &App, users: &[UserId]) -> Result<HashMap<UserId, Cashier>, Problem> {
     let ids: Vec<Uuid> = users.iter().map(|user| user.0).collect();
     let select = "SELECT user_id, name, roles, version, pin_key, pins_ended_at_ms FROM cashiers WHERE user_id = ANY($1)";
-    let rows = app.db().await?.query(select, &[&ids]).await.map_err(db_failed)?;
+    let rows = app.query(select, &[&ids]).await?;
     let is_current = |row: &&Row| {
         let user = UserId(row.get("user_id"));
         !app.authority.is_outdated(user, row.get("version"))

@@ -1,25 +1,21 @@
 //! Deletes a hall that has no shows. It is a feature of its own because only `shows` knows whether a hall is in use.
 
 use axum::extract::State;
-use common::authz::{Authorized, Permission};
+use common::authz::Permission;
 use common::http::Path;
-use common::problem::ProblemDetails;
-use common::routes;
 use common::{CinemaId, HallId, Problem, ProblemCode, ShowId};
 use http::StatusCode;
 use jiff::SignedDuration;
-use utoipa_axum::router::OpenApiRouter;
 
 use crate::catalogue::halls;
 use crate::catalogue::shows::{self, Occupancy};
 use crate::runtime::app::App;
-use crate::runtime::commands::RequestOrigin;
-use crate::runtime::feature::Feature;
-use crate::runtime::outage::db_failed;
+use crate::runtime::commands::CallerContext;
+use crate::runtime::feature::{Feature, router};
 use crate::runtime::{journals, records};
 
 pub const FEATURE: Feature = Feature {
-    routes: || OpenApiRouter::new().routes(routes!(delete)),
+    routes: router![[delete]],
     permissions: &[("DELETE", "/v1/halls/{id}", Permission::Role("hall", "write"))],
     problems: &[ProblemCode::new(
         "hall-in-use",
@@ -45,16 +41,13 @@ fn in_use() -> Problem {
     params(("id" = HallId, Path)),
     responses(
         (status = 204, description = "The hall is deleted"),
-        (status = 409, description = "`hall-in-use`, `upgrade-not-finished`",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 421, description = "`not-owner`: its home region could not be asked",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`hall-in-use`, `upgrade-not-finished`"),
+        (status = 421, description = "`not-owner`: its home region could not be asked"),
     )
 )]
 async fn delete(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(id): Path<HallId>,
 ) -> Result<StatusCode, Problem> {
     let home = records::home_of(&app, id.home_tag(), "hall")?;
@@ -72,7 +65,7 @@ async fn delete(
         let always = Occupancy { hall: id, from: now, until: now + ALL_SHOWS };
         let booked = shows::book_hall(&app, nobody, always).await;
         booked.map_err(|problem| if problem.code == "hall-busy" { in_use() } else { problem })?;
-        let removed = halls::remove(&app, cinema, id, authorized.user(), origin.address_text()).await;
+        let removed = halls::remove(&app, cinema, id, &caller).await;
         if removed.is_err() {
             shows::keep_booking(&app, nobody, None).await;
         }
@@ -85,7 +78,7 @@ async fn delete(
 async fn require_no_shows(app: &App, cinema: CinemaId, hall: HallId) -> Result<(), Problem> {
     app.projection_queue.caught_up().await;
     let select = "SELECT FROM shows WHERE cinema_id = $1 AND hall_id = $2 LIMIT 1";
-    match app.db().await?.query_opt(select, &[&cinema.0, &hall.0]).await.map_err(db_failed)? {
+    match app.query_opt(select, &[&cinema.0, &hall.0]).await? {
         Some(_) => Err(in_use()),
         None => Ok(()),
     }

@@ -52,7 +52,7 @@ mod tests {
         let found = async |path: &str| region.get(path).await.body["items"].as_array().unwrap().len();
         let (films, cinemas) = ("/v1/movies?q=%D0%B5%D0%BB%D0%BA%D0%B8", "/v1/cinemas?q=lodz");
         assert_eq!((found(films).await, found(cinemas).await), (0, 0));
-        super::run(region.app.pool().clone()).await;
+        super::run(region.app.pool.clone()).await;
         assert_eq!((found(films).await, found(cinemas).await), (3, 1));
         assert_eq!(crate::catalogue::movies::store::update_search_keys(&client).await.unwrap(), 0);
     }

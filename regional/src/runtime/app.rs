@@ -1,5 +1,5 @@
 //! One value that holds every dependency of the handlers. It names no feature: a feature keeps its own values in
-//! [`States`], and is called from below through [`Hooks`].
+//! [`States`].
 
 use std::any::{Any, TypeId, type_name};
 use std::collections::HashMap;
@@ -10,13 +10,14 @@ use common::Opaque;
 use common::authz::Authority;
 use common::personal::MonthKeys;
 use common::tasks::Wake;
-use common::{PaymentId, Problem, RegionName, ShowId};
-use deadpool_postgres::{Object, Pool, Transaction};
-use domain::CommandRequest;
+use common::{JournalId, Problem, RegionName};
+use deadpool_postgres::{Object, Pool};
+use domain::Sales;
 use engine::Engine;
-use engine::leaders::{LeaderError, ShowHandle};
+use engine::leaders::{Handle, LeaderError};
 use futures::future::BoxFuture;
 use raft::client::{RegistryClient, RegistryView};
+use tokio_postgres::Row;
 use tokio_util::sync::CancellationToken;
 use tonic::transport::Channel;
 
@@ -24,8 +25,10 @@ use crate::runtime::config::Config;
 use crate::runtime::contacts::Contacts;
 use crate::runtime::metrics::Metrics;
 use crate::runtime::origin::Origins;
+use crate::runtime::outage::db_failed;
 use crate::runtime::projection_queue::ProjectionQueue;
 use crate::runtime::providers::Provider;
+use crate::runtime::sql::{self, Params};
 
 #[derive(Clone)]
 pub struct App(Opaque<Inner>);
@@ -51,7 +54,6 @@ pub struct Inner {
     pub corrections_due: Wake,
     /// Cancelled when the process shuts down. Event streams end then.
     pub stop: CancellationToken,
-    pub hooks: Box<dyn Hooks>,
     states: States,
 }
 
@@ -67,59 +69,6 @@ pub struct AppDeps {
     pub global: Channel,
     pub provider: Box<dyn Provider>,
     pub metrics: Metrics,
-}
-
-/// What a module asks of a feature that stands after it in the order of layers, and that it therefore cannot import.
-pub trait Hooks: Send + Sync {
-    /// May refuse a command before it is sent to the show.
-    fn check_command<'a>(
-        &'a self,
-        app: &'a App,
-        show: ShowId,
-        request: &'a CommandRequest,
-    ) -> BoxFuture<'a, Result<(), Problem>>;
-
-    /// Tries to end a pending payment that stands in the way of a command. Returns whether to send the command again.
-    fn give_up_payment<'a>(
-        &'a self,
-        app: &'a App,
-        handle: &'a ShowHandle,
-        payment: PaymentId,
-    ) -> BoxFuture<'a, bool>;
-
-    /// Writes the records of one store to their tables.
-    fn write_records<'a>(
-        &'a self,
-        app: &'a App,
-        db: &'a Transaction<'_>,
-        journal: ShowId,
-        records: &'a [domain::records::Record],
-    ) -> BoxFuture<'a, anyhow::Result<()>>;
-
-    /// Deletes the rows of a journal, before the same transaction writes all its records again.
-    fn clear_records<'a>(
-        &'a self,
-        app: &'a App,
-        db: &'a Transaction<'_>,
-        journal: ShowId,
-    ) -> BoxFuture<'a, anyhow::Result<()>>;
-
-    /// Runs after a transaction with records has committed.
-    fn records_written(&self, app: &App, journal: ShowId);
-
-    /// Runs after the cancellation is committed, and does not delay the response.
-    fn show_canceled(&self, app: &App, show: ShowId);
-
-    /// Fails while a sale of this cashier may still move money.
-    fn settle_baskets<'a>(
-        &'a self,
-        app: &'a App,
-        cinema: common::CinemaId,
-        cashier: common::UserId,
-    ) -> BoxFuture<'a, Result<(), Problem>>;
-
-    /// Runs when the reconciler has settled the payments of a show.
-    fn show_reconciled<'a>(&'a self, app: &'a App, show: ShowId) -> BoxFuture<'a, Result<(), LeaderError>>;
 }
 
 /// The features' own values, one of each type.
@@ -142,7 +91,7 @@ impl Deref for App {
 }
 
 impl App {
-    pub fn new(deps: AppDeps, states: States, hooks: Box<dyn Hooks>) -> Self {
+    pub fn new(deps: AppDeps, states: States) -> Self {
         let AppDeps { config, engine, projection_queue, authority, month_keys, global, provider, metrics } =
             deps;
         let contacts = Contacts::new(month_keys.clone(), global.clone());
@@ -164,7 +113,6 @@ impl App {
             month_keys,
             metrics,
             corrections_due: Wake::default(),
-            hooks,
             states,
         }))
     }
@@ -178,18 +126,19 @@ impl App {
         value.unwrap_or_else(|| panic!("no feature keeps a {}", type_name::<T>()))
     }
 
-    /// The handle of the show that contains the object `what`. If the show does not exist, neither does the object:
+    /// The handle of the sales that contain the object `what`. If their journal does not exist, neither does the object:
     /// 404 names `what`.
-    pub async fn show_handle(&self, show: ShowId, what: &str) -> Result<ShowHandle, Problem> {
-        self.engine.leaders.get(show).await.map_err(|error| match error {
-            LeaderError::NoShow => Problem::not_found(what),
+    pub async fn sales(&self, journal: JournalId, what: &str) -> Result<Handle<Sales>, Problem> {
+        self.engine.leaders.get(journal).await.map_err(|error| match error {
+            LeaderError::NoJournal => Problem::not_found(what),
             other => other.into(),
         })
     }
 
-    /// The home region of a show, which its id contains.
-    pub fn home_region(&self, show: ShowId) -> Option<RegionName> {
-        self.regions().into_iter().find(|region| show.is_home(region))
+    /// The home region of a journal, which its id contains.
+    pub fn home_region(&self, journal: impl Into<JournalId>) -> Option<RegionName> {
+        let journal: JournalId = journal.into();
+        self.regions().into_iter().find(|region| journal.is_home(region))
     }
 
     /// 409 unless this platform version is in force. Leaders check every event, so only handlers with earlier effects need it.
@@ -197,13 +146,25 @@ impl App {
         if self.view.version() >= version { Ok(()) } else { Err(domain::Refusal::UpgradeNotFinished.into()) }
     }
 
-    pub fn pool(&self) -> &Pool {
-        &self.pool
-    }
-
     /// A connection from the pool, or 503. Nothing has been changed then.
     pub fn db(&self) -> BoxFuture<'_, Result<Object, Problem>> {
         Box::pin(async move { self.pool.get().await.map_err(crate::runtime::outage::unreachable) })
+    }
+
+    pub async fn query(&self, sql: &str, params: Params<'_>) -> Result<Vec<Row>, Problem> {
+        self.db().await?.query(sql, params).await.map_err(db_failed)
+    }
+
+    pub async fn query_opt(&self, sql: &str, params: Params<'_>) -> Result<Option<Row>, Problem> {
+        self.db().await?.query_opt(sql, params).await.map_err(db_failed)
+    }
+
+    pub async fn query_one(&self, sql: &str, params: Params<'_>) -> Result<Row, Problem> {
+        self.db().await?.query_one(sql, params).await.map_err(db_failed)
+    }
+
+    pub async fn query_cached(&self, sql: &str, params: Params<'_>) -> Result<Vec<Row>, Problem> {
+        sql::cached(&self.db().await?, sql, params).await.map_err(db_failed)
     }
 
     pub fn region(&self) -> &RegionName {
@@ -218,10 +179,6 @@ impl App {
     /// The regions to which a request can be redirected.
     pub fn present_regions(&self) -> Vec<RegionName> {
         self.regions().into_iter().filter(|region| !self.view.is_removed(region)).collect()
-    }
-
-    pub fn authority(&self) -> &Arc<Authority> {
-        &self.authority
     }
 
     pub fn global_channel(&self) -> Channel {

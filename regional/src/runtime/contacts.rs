@@ -18,11 +18,13 @@ use common::personal::{Month, MonthKeys};
 use common::proto::feed::GetPersonKeysRequest;
 use common::proto::feed::feed_client::FeedClient;
 use common::seal::SealingKey;
-use common::{Problem, ReservationId, ShowId, UserId};
+use common::{JournalId, Problem, ReservationId, ShowId, UserId};
 use domain::{Contact, ContactDigest};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use tonic::transport::Channel;
+
+use crate::runtime::global;
 
 /// The first byte of an encrypted contact.
 const UNDER_ACCOUNT: u8 = 1;
@@ -112,7 +114,7 @@ fn encrypt(
     own: Option<&SealingKey>,
 ) -> Option<Contact> {
     let compared = address.to_ascii_lowercase();
-    seal(months, address, &compared, &context(reservation), reservation.show(), starts_at, own)
+    seal(months, address, &compared, &context(reservation), reservation.journal(), starts_at, own)
 }
 
 /// Like [`encrypt`], for the name, phone number and metadata.
@@ -124,7 +126,7 @@ fn encrypt_details(
     own: Option<&SealingKey>,
 ) -> Option<Contact> {
     let json = serde_json::to_string(details).expect("plain data");
-    seal(months, &json, &json, &details_context(reservation), reservation.show(), starts_at, own)
+    seal(months, &json, &json, &details_context(reservation), reservation.journal(), starts_at, own)
 }
 
 /// Encrypts `text`, and adds the digest of `compared`.
@@ -133,12 +135,12 @@ fn seal(
     text: &str,
     compared: &str,
     context: &str,
-    show: ShowId,
+    journal: JournalId,
     starts_at: Timestamp,
     own: Option<&SealingKey>,
 ) -> Option<Contact> {
     let (month, key) = months.near(Month::of(starts_at))?;
-    let digest = digest(&key, show, compared);
+    let digest = digest(&key, journal, compared);
     let (mut sealed, key) = match own {
         Some(own) => (vec![UNDER_ACCOUNT], own.clone()),
         None => ([&[UNDER_MONTH], &month.0.to_be_bytes()[..]].concat(), for_guests(&key)),
@@ -147,8 +149,8 @@ fn seal(
     Some(Contact::new(digest, &sealed))
 }
 
-fn digest(month: &SealingKey, show: ShowId, compared: &str) -> [u8; ContactDigest::BYTES] {
-    let input = [show.0.as_bytes(), compared.as_bytes()].concat();
+fn digest(month: &SealingKey, journal: JournalId, compared: &str) -> [u8; ContactDigest::BYTES] {
+    let input = [journal.0.as_bytes(), compared.as_bytes()].concat();
     let mut digest = [0; ContactDigest::BYTES];
     digest.copy_from_slice(&month.derive("contacts are counted", &input)[..ContactDigest::BYTES]);
     digest
@@ -203,7 +205,7 @@ impl Contacts {
     /// The digest that an address with this spelling has in the show. `None` if the key is unavailable.
     pub fn digest(&self, address: &str, show: ShowId, starts_at: Timestamp) -> Option<ContactDigest> {
         let (_, key) = self.months.near(Month::of(starts_at))?;
-        Some(Contact::new(digest(&key, show, &address.to_ascii_lowercase()), &[]).digest())
+        Some(Contact::new(digest(&key, show.into(), &address.to_ascii_lowercase()), &[]).digest())
     }
 
     /// Encrypts a contact that staff corrected, under the key of the customer's account if there is one.
@@ -292,7 +294,7 @@ impl Contacts {
     /// Whether any month key is available. Without one, a contact that cannot be decrypted may still be readable
     /// later.
     pub fn has_month_keys(&self) -> bool {
-        self.months.near(Month(0)).is_some()
+        self.earliest_month().is_some()
     }
 
     /// Decrypts the address of a person without an account, as a table stores it, for a mail about the reservation.
@@ -327,14 +329,10 @@ impl Contacts {
         let user_ids = users.iter().map(UserId::to_string).collect();
         let mut client = FeedClient::new(self.global.clone());
         let answer = client.get_person_keys(GetPersonKeysRequest { user_ids });
-        let keys = match tokio::time::timeout(PATIENCE, answer).await {
-            Ok(Ok(answer)) => answer.into_inner().keys,
-            Ok(Err(status)) => {
+        let keys = match global::within(PATIENCE, answer).await {
+            Ok(answer) => answer.keys,
+            Err(status) => {
                 tracing::warn!(%status, "omitting contacts: cannot get keys from global");
-                return BTreeMap::new();
-            }
-            Err(_) => {
-                tracing::warn!("omitting contacts: timeout getting keys from global");
                 return BTreeMap::new();
             }
         };
@@ -368,7 +366,7 @@ mod tests {
         months
     }
 
-    fn reservation(show: ShowId) -> ReservationId {
+    fn reservation(show: impl Into<JournalId>) -> ReservationId {
         ReservationId::new(show, common::clock::now(), rand::random())
     }
 
@@ -387,7 +385,7 @@ mod tests {
         let EncryptedContact::Account(sealed) = EncryptedContact::from(&contact) else { panic!("{contact}") };
         assert_eq!(open(&own, id, sealed).unwrap(), "Ada@example.org");
         assert_eq!(open(&SealingKey::generate(), id, sealed), None);
-        assert_eq!(open(&own, reservation(id.show()), sealed), None);
+        assert_eq!(open(&own, reservation(id.journal()), sealed), None);
         let written = format!("{contact} {contact:?}");
         assert!(!written.contains("example"), "{written}");
         assert_eq!(contact.to_string().parse::<Contact>().unwrap(), contact);
@@ -408,7 +406,7 @@ mod tests {
             |keys: &MonthKeys, id: ReservationId| guest_address(keys, &contact.to_string(), &id.to_string());
         assert_eq!(decrypted(&keys, id).unwrap(), "ada@example.org");
         assert_eq!(
-            decrypted(&keys, reservation(id.show())),
+            decrypted(&keys, reservation(id.journal())),
             None,
             "the contact belongs to another reservation"
         );

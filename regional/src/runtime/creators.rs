@@ -11,6 +11,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::runtime::app::App;
+use crate::runtime::global;
 
 const STORED_FROM: u32 = 4;
 const PATIENCE: Duration = Duration::from_secs(2);
@@ -41,8 +42,7 @@ pub async fn of(app: &App, records: Vec<(String, Option<UserId>)>) -> Vec<Creato
     };
     let asked = DescribedCreators { creators: records.into_iter().map(known).collect() };
     let mut client = CustomersClient::new(app.global_channel());
-    let answer = tokio::time::timeout(PATIENCE, client.creators(asked.clone())).await;
-    let found = answer.ok().and_then(Result::ok).map_or(asked, tonic::Response::into_inner);
+    let found = global::within(PATIENCE, client.creators(asked.clone())).await.unwrap_or(asked);
     let creator = |one: feed::Creator| Creator {
         created_by: one.user_id.and_then(|id| id.parse().ok()),
         created_by_name: one.name,

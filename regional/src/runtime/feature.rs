@@ -37,3 +37,11 @@ impl Feature {
         tasks: |_| {},
     };
 }
+
+/// The value of [`Feature::routes`], from a list of handlers for each path.
+macro_rules! router {
+    ($([$($handlers:tt)+]),+ $(,)?) => {
+        || utoipa_axum::router::OpenApiRouter::new()$(.routes(common::routes!($($handlers)+)))+
+    };
+}
+pub(crate) use router;

@@ -1,9 +1,9 @@
 //! The metrics of a region's service.
 
 use common::Money;
-use common::metrics::register_computed;
+use common::metrics::{Registrar, register_computed};
 use domain::PaymentStatus;
-use engine::leaders::ShowLeaders;
+use engine::leaders::Leaders;
 use prometheus::{Gauge, IntCounter, IntCounterVec, IntGauge, IntGaugeVec, Opts, Registry};
 
 use crate::runtime::projection_queue::ProjectionQueue;
@@ -41,7 +41,7 @@ pub struct AuditMetrics {
 /// Exports what is computed from the state of the process.
 pub fn export_computed(
     registry: &Registry,
-    leaders: ShowLeaders,
+    leaders: Leaders,
     queue: ProjectionQueue,
 ) -> prometheus::Result<()> {
     let mailbox = IntGauge::new(
@@ -59,21 +59,10 @@ pub fn export_computed(
 
 impl Metrics {
     pub fn new(registry: &Registry) -> prometheus::Result<Self> {
-        let counter = |name: &str, help: &str| -> prometheus::Result<IntCounterVec> {
-            let counter = IntCounterVec::new(Opts::new(name, help), &["result"])?;
-            registry.register(Box::new(counter.clone()))?;
-            Ok(counter)
-        };
-        let single = |name: &str, help: &str| -> prometheus::Result<IntCounter> {
-            let counter = IntCounter::new(name, help)?;
-            registry.register(Box::new(counter.clone()))?;
-            Ok(counter)
-        };
-        let gauge = |name: &str, help: &str| -> prometheus::Result<IntGauge> {
-            let gauge = IntGauge::new(name, help)?;
-            registry.register(Box::new(gauge.clone()))?;
-            Ok(gauge)
-        };
+        let new = Registrar(registry);
+        let counter = |name, help| new.counters(name, help, &["result"]);
+        let by_kind = |name, help| new.gauges(name, help, &["kind"]);
+        let gauge = |name, help| new.gauge(name, help);
         let payments = counter("marquee_payments_total", "Payments settled, by result.")?;
         // A rate over a counter misses the event that creates it.
         for result in ["completed", "pending", "failed", "refunded"] {
@@ -83,47 +72,35 @@ impl Metrics {
             "marquee_takings_minor_total",
             "Completed payments in the currency's minor units; refunds are not subtracted.",
         );
-        let takings = IntCounterVec::new(takings, &["currency"])?;
-        registry.register(Box::new(takings.clone()))?;
-        let pending = Opts::new(
-            "marquee_saga_pending",
-            "Payments and refunds that have waited for the provider, not the customer, for more than ten seconds.",
-        );
-        let pending = IntGaugeVec::new(pending, &["kind"])?;
-        registry.register(Box::new(pending.clone()))?;
-        let books_wrong = Opts::new(
-            "marquee_books_wrong",
-            "Payments whose amounts at the provider differ from the journals, as of the last comparison.",
-        );
-        let books_wrong = IntGaugeVec::new(books_wrong, &["kind"])?;
-        registry.register(Box::new(books_wrong.clone()))?;
-        let owed = Opts::new(
-            "marquee_owed_payments",
-            "Payments of this region's shows with money that the provider did not refund to the customer.",
-        );
-        let owed = IntGaugeVec::new(owed, &["kind"])?;
-        registry.register(Box::new(owed.clone()))?;
         let audit_oldest_secs = Gauge::new(
             "marquee_audit_oldest_seconds",
             "Age of the oldest line that waits to be sent to the audit log.",
         )?;
-        registry.register(Box::new(audit_oldest_secs.clone()))?;
         Ok(Self {
             reservations: counter("marquee_reservations_total", "Reservations requested, by result.")?,
             payments,
-            takings,
+            takings: new.register(IntCounterVec::new(takings, &["currency"])?)?,
             refunds: counter("marquee_refunds_total", "Refunds settled, by result.")?,
             check_ins: counter("marquee_check_ins_total", "Tickets presented for check-in, by result.")?,
-            pending,
-            captures_not_journaled: single(
+            pending: by_kind(
+                "marquee_saga_pending",
+                "Payments and refunds that have waited for the provider, not the customer, for more than ten seconds.",
+            )?,
+            captures_not_journaled: new.counter(
                 "marquee_captures_untold_total",
                 "Captures at the provider that no journal contained, found by comparing both.",
             )?,
-            books_wrong,
-            owed,
+            books_wrong: by_kind(
+                "marquee_books_wrong",
+                "Payments whose amounts at the provider differ from the journals, as of the last comparison.",
+            )?,
+            owed: by_kind(
+                "marquee_owed_payments",
+                "Payments of this region's shows with money that the provider did not refund to the customer.",
+            )?,
             audit: AuditMetrics {
                 waiting: gauge("marquee_audit_waiting", "Lines that wait to be sent to the audit log.")?,
-                oldest_secs: audit_oldest_secs,
+                oldest_secs: new.register(audit_oldest_secs)?,
                 refused: gauge("marquee_audit_refused", "Invalid lines that the audit log refused.")?,
             },
             events_waiting: gauge("marquee_events_waiting", "Events that wait to be sent to global.")?,

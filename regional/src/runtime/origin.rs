@@ -4,29 +4,14 @@
 //! address does not leave this file: a show receives a keyed digest that differs between shows, so that journals do
 //! not reveal addresses, even when several are combined.
 
-use std::convert::Infallible;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
-use axum::extract::FromRequestParts;
-use common::{CinemaId, ShowId, UserId};
+use common::{CinemaId, JournalId, UserId};
 use domain::Origin;
-use http::request::Parts;
 use http::{HeaderMap, HeaderName};
 use ring::hmac;
 
 const X_REAL_IP: HeaderName = HeaderName::from_static("x-real-ip");
-
-/// The client's address, if it is public. A private address, or that of a proxy that is not configured as trusted,
-/// would make many customers look like one. An extractor that never fails.
-pub struct ClientAddress(pub Option<IpAddr>);
-
-impl<S: Send + Sync> FromRequestParts<S> for ClientAddress {
-    type Rejection = Infallible;
-
-    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Infallible> {
-        Ok(Self(client_address(&parts.headers).filter(|address| is_public(*address))))
-    }
-}
 
 /// The client's address, public or private.
 pub fn client_address(headers: &HeaderMap) -> Option<IpAddr> {
@@ -66,16 +51,16 @@ impl Origins {
         Self(hmac::Key::new(hmac::HMAC_SHA256, own.as_ref()))
     }
 
-    pub fn of(&self, show: ShowId, address: IpAddr) -> Origin {
+    pub fn of(&self, journal: impl Into<JournalId>, address: IpAddr) -> Origin {
         match subscriber(address) {
-            IpAddr::V4(v4) => self.digest(show, &v4.octets()),
-            IpAddr::V6(v6) => self.digest(show, &v6.octets()[..8]),
+            IpAddr::V4(v4) => self.digest(journal.into(), &v4.octets()),
+            IpAddr::V6(v6) => self.digest(journal.into(), &v6.octets()[..8]),
         }
     }
 
     /// All guests of a partner's shop have one origin, because the partner's server sends their requests.
-    pub fn of_partner(&self, show: ShowId, partner: UserId) -> Origin {
-        self.digest(show, partner.0.as_bytes())
+    pub fn of_partner(&self, journal: impl Into<JournalId>, partner: UserId) -> Origin {
+        self.digest(journal.into(), partner.0.as_bytes())
     }
 
     /// Stands for a network or a mailbox in all shows of a cinema. Not for journals, which are kept for years.
@@ -83,9 +68,9 @@ impl Origins {
         hmac::sign(&self.0, &[cinema.0.as_bytes(), source.as_bytes()].concat()).as_ref().to_vec()
     }
 
-    fn digest(&self, show: ShowId, source: &[u8]) -> Origin {
+    fn digest(&self, journal: JournalId, source: &[u8]) -> Origin {
         let mut context = hmac::Context::with_key(&self.0);
-        context.update(show.0.as_bytes());
+        context.update(journal.0.as_bytes());
         context.update(source);
         // 48 bits, so that JSON readers that represent numbers as doubles read them exactly.
         let digest = context.sign();
@@ -96,6 +81,10 @@ impl Origins {
 
 #[cfg(test)]
 mod tests {
+    use axum::extract::FromRequestParts;
+
+    use common::ShowId;
+
     use super::*;
     use crate::testing::region;
 
@@ -105,7 +94,10 @@ mod tests {
             request = request.header(X_REAL_IP, value);
         }
         let (mut parts, ()) = request.body(()).unwrap().into_parts();
-        ClientAddress::from_request_parts(&mut parts, &()).await.unwrap().0
+        crate::runtime::commands::RequestOrigin::from_request_parts(&mut parts, &())
+            .await
+            .unwrap()
+            .public_address()
     }
 
     #[tokio::test]

@@ -3,7 +3,7 @@
 //! Invariant: the JSON of a kind is a stored format. A field keeps its name and meaning, and a new one has a default.
 
 use anyhow::{Context, anyhow, bail};
-use common::{CinemaId, RegionName, ShowId};
+use common::{CinemaId, RecordsId, RegionName};
 use deadpool_postgres::Transaction;
 use domain::records::Record as Stored;
 use futures::future::{BoxFuture, FutureExt};
@@ -11,6 +11,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::runtime::app::App;
+use crate::runtime::sql::Params;
 
 /// Whose data a journal of records has.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,10 +28,10 @@ impl From<CinemaId> for Owner {
 }
 
 impl Owner {
-    pub fn journal(&self) -> ShowId {
+    pub fn journal(&self) -> RecordsId {
         match self {
-            Self::Cinema(cinema) => cinema.journal(),
-            Self::Region(region) => ShowId::posters(region),
+            Self::Cinema(cinema) => cinema.records(),
+            Self::Region(region) => RecordsId::posters(region),
         }
     }
 
@@ -61,12 +62,24 @@ pub struct Tables<'a> {
     pub is_home: bool,
 }
 
+impl Tables<'_> {
+    pub async fn execute(&self, sql: &str, params: Params<'_>) -> anyhow::Result<()> {
+        self.db.execute(&self.db.prepare_cached(sql).await?, params).await?;
+        Ok(())
+    }
+}
+
 /// A fact about a cinema or a region. The latest record of a key counts.
 pub trait Record: Serialize + DeserializeOwned + Send + Sync + 'static {
     const KIND: &'static str;
+    /// Its rows have a `cinema_id`, unless the kind has its own [`Self::clear`].
+    const TABLE: &'static str;
     const IS_OF_REGION: bool = false;
 
-    fn key(&self, owner: &Owner) -> String;
+    /// By default, a cinema has one record of the kind.
+    fn key(&self, owner: &Owner) -> String {
+        owner.cinema().map(|id| id.to_string()).unwrap_or_default()
+    }
 
     /// Inserts or replaces the row. Adoption writes rows over themselves.
     fn write(&self, tables: &Tables<'_>) -> impl Future<Output = anyhow::Result<()>> + Send;
@@ -76,10 +89,18 @@ pub trait Record: Serialize + DeserializeOwned + Send + Sync + 'static {
     }
 
     /// Deletes the owner's rows, before its journal is projected again from the first entry.
-    fn clear(tables: &Tables<'_>) -> impl Future<Output = anyhow::Result<()>> + Send;
+    fn clear(tables: &Tables<'_>) -> impl Future<Output = anyhow::Result<()>> + Send {
+        async {
+            let delete = format!("DELETE FROM {} WHERE cinema_id = $1", Self::TABLE);
+            tables.execute(&delete, &[&tables.owner.cinema()?.0]).await
+        }
+    }
 
     /// The rows that the owner has in its home region, for adoption, in an order in which they can be written.
-    fn existing(app: &App, owner: &Owner) -> impl Future<Output = anyhow::Result<Vec<Self>>> + Send;
+    /// A kind that is younger than the journals has none.
+    fn existing(_: &App, _: &Owner) -> impl Future<Output = anyhow::Result<Vec<Self>>> + Send {
+        std::future::ready(Ok(Vec::new()))
+    }
 }
 
 /// A kind of record without its type, for the description of a feature.

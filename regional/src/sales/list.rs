@@ -2,7 +2,7 @@
 
 use std::str::FromStr;
 
-use common::{Problem, ShowId};
+use common::{JournalId, Problem};
 use jiff::Timestamp;
 use serde::de::DeserializeOwned;
 use tokio_postgres::Row;
@@ -10,6 +10,7 @@ use tokio_postgres::types::ToSql;
 
 use crate::runtime::app::App;
 use crate::runtime::outage::db_failed;
+use crate::runtime::sql::Params;
 
 /// Returns up to `limit` + 1 rows. Each region lists only the shows that it owns at present, so that the lists of all
 /// regions together contain each row once. The statement's parameters are those of `filters`, then those of the
@@ -17,7 +18,7 @@ use crate::runtime::outage::db_failed;
 pub async fn owned(
     app: &App,
     statement: &str,
-    filters: &[&(dyn ToSql + Sync)],
+    filters: Params<'_>,
     limit: i64,
     mut after: Option<ListPosition>,
     is_listed: impl Fn(&Row) -> bool,
@@ -33,7 +34,7 @@ pub async fn owned(
         let is_last = i64::try_from(rows.len()).is_ok_and(|count| count < wanted);
         after = rows.last().map(ListPosition::of_row);
         found.extend(
-            rows.into_iter().filter(|row| app.engine.owns(ShowId(row.get("show_id"))) && is_listed(row)),
+            rows.into_iter().filter(|row| app.engine.owns(JournalId(row.get("show_id"))) && is_listed(row)),
         );
         if is_last || i64::try_from(found.len()).is_ok_and(|count| count >= wanted) {
             found.truncate(usize::try_from(wanted).unwrap_or(usize::MAX));
@@ -46,10 +47,7 @@ pub async fn owned(
 pub fn position<T: FromStr>(after: Option<String>) -> Result<Option<(Timestamp, T)>, Problem> {
     let Some(after) = after else { return Ok(None) };
     let parts = after.split_once(' ').and_then(|(at, id)| Some((at.parse().ok()?, id.parse().ok()?)));
-    match parts {
-        Some(position) => Ok(Some(position)),
-        None => Err(Problem::invalid("cursor", "is not a cursor of this list")),
-    }
+    parts.map(Some).ok_or_else(|| Problem::invalid("cursor", "is not a cursor of this list"))
 }
 
 /// A row's position in such a list, as the columns of the tables.
@@ -60,8 +58,8 @@ pub struct ListPosition {
 }
 
 impl ListPosition {
-    pub fn of(created_at: Timestamp, own: [u8; 10], show: ShowId) -> Self {
-        Self { created_at, own: own.to_vec(), show: show.0 }
+    pub fn of(created_at: Timestamp, own: [u8; 10], journal: JournalId) -> Self {
+        Self { created_at, own: own.to_vec(), show: journal.0 }
     }
 
     fn of_row(row: &Row) -> Self {

@@ -7,28 +7,25 @@ use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use common::authz::{Authorized, Permission};
 use common::http::{Json, Page, Paging, Query};
-use common::routes;
 use common::{Problem, ReservationId};
 use http::{HeaderMap, header};
 use serde::Serialize;
 use utoipa::ToSchema;
-use utoipa_axum::router::OpenApiRouter;
 use uuid::Uuid;
 
 use crate::runtime::app::App;
-use crate::runtime::feature::Feature;
+use crate::runtime::feature::{Feature, router};
 use crate::runtime::outage::db_failed;
 use crate::sales::gift_orders::{self, GiftOrderView};
 use crate::sales::list::{ListPosition, position};
 use crate::sales::payments::view::PaymentView;
 use crate::sales::reservations::{self, view::ReservationView};
 
-pub const FEATURE: Feature =
-    Feature { routes, permissions: &[("GET", "/v1/me/data/orders", Permission::SignedIn)], ..Feature::NONE };
-
-fn routes() -> OpenApiRouter<App> {
-    OpenApiRouter::new().routes(routes!(orders))
-}
+pub const FEATURE: Feature = Feature {
+    routes: router![[orders]],
+    permissions: &[("GET", "/v1/me/data/orders", Permission::SignedIn)],
+    ..Feature::NONE
+};
 
 const RESERVATIONS: &str = "
 SELECT r.*, s.view AS show, s.currency FROM reservations r JOIN shows s ON s.id = r.show_id
@@ -103,7 +100,7 @@ async fn stored(
     paging: &Paging,
 ) -> Result<(Page<ReservationView>, Vec<PaymentView>), Problem> {
     let (limit, after) = (paging.limit()?, position::<ReservationId>(paging.after()?)?);
-    let after = after.map(|(at, id)| ListPosition::of(at, id.own(), id.show()));
+    let after = after.map(|(at, id)| ListPosition::of(at, id.own(), id.journal()));
     let (at, own, show) = ListPosition::columns(after.as_ref());
     app.projection_queue.caught_up().await;
     let db = app.db().await?;

@@ -1,8 +1,8 @@
 //! The provider of tests that move no money.
 
 use common::{Money, RefundId};
-use domain::refund_steps::Refunded;
-use domain::steps::{Charge, ProviderError};
+use domain::work::Refunded;
+use domain::work::{Charge, ProviderError};
 use jiff::Timestamp;
 
 use crate::runtime::providers::{Changes, ChargeOptions, Provider, Target};

@@ -5,8 +5,8 @@ use std::ops::Range;
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use common::{Money, PaymentId, RefundId, clock};
-use domain::refund_steps::Refunded;
-use domain::steps::{Charge, ChargeStatus, ProviderError};
+use domain::work::Refunded;
+use domain::work::{Charge, ChargeStatus, ProviderError};
 use jiff::Timestamp;
 
 use crate::runtime::providers::payouts::{BalanceTransaction, Payout, TEST_ACCOUNT};

@@ -36,8 +36,9 @@ class Edited(unittest.TestCase):
 
     def test_an_edited_feature_of_regional_runs_its_own_tests_and_a_shared_part_all(self):
         files = ["regional/src/sales/waiting/mod.rs", "regional/domain/src/lib.rs", "docs/start.md"]
-        self.assertEqual(regional_filters(files, WORKSPACE), ["layers::", "rights::", "waiting::"])
-        for shared in ["regional/src/runtime/app.rs", "regional/src/deleted.rs", "regional/Cargo.toml", "Cargo.lock"]:
+        self.assertEqual(regional_filters(files, WORKSPACE), ["catalogue::rights::", "layers::", "sales::waiting::"])
+        sources = ["runtime/app.rs", "runtime/records/mod.rs", "sales/mod.rs", "sales/access.rs", "deleted.rs"]
+        for shared in [*(f"regional/src/{source}" for source in sources), "regional/Cargo.toml", "Cargo.lock"]:
             self.assertEqual(regional_filters([*files, shared], WORKSPACE), [], shared)
 
 

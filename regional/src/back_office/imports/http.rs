@@ -4,13 +4,12 @@ use axum::extract::{Request, State};
 use capped::Turns;
 use common::authz::Authorized;
 use common::http::{Json, Path, Query, read_body};
-use common::problem::ProblemDetails;
 use common::{CinemaId, Problem};
 use tables::{Field, Layout, Options, Report, Row, RowReport};
 
 use crate::catalogue::cinemas::{self, model::Cinema};
 use crate::runtime::app::App;
-use crate::runtime::commands::{CallerContext, RequestOrigin};
+use crate::runtime::commands::CallerContext;
 
 /// Reading a workbook takes a core and much memory, so a process reads few at once.
 static READERS: Turns<CinemaId> = Turns::new(2);
@@ -72,19 +71,16 @@ impl Import {
         (String = "application/octet-stream", example = "date,time,hall,film\n2026-01-03,14:00,Hall 1,The Night Train\n"))),
     responses(
         (status = 200, description = "The result of each row", body = Report),
-        (status = 422, description = "`unknown-encoding`, `unreadable-file`; or a required column is missing",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 422, description = "`unknown-encoding`, `unreadable-file`; or a required column is missing"),
     )
 )]
 pub(super) async fn programme(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(id): Path<CinemaId>,
     Query(options): Query<Options>,
     request: Request,
 ) -> Result<Json<Report>, Problem> {
-    let caller = CallerContext::new(&authorized, origin, true);
     let table = (super::programme::FIELDS, super::programme::LAYOUTS, super::programme::MAX_ROWS);
     let (mut import, rows) = Import::read(&app, (id, caller.clone()), (options, request), table).await?;
     let rows = super::programme::import(&app, &mut import, &caller, &rows).await?;
@@ -105,21 +101,19 @@ pub(super) async fn programme(
         (String = "application/octet-stream", example = "code,pin,balance\nREX-20417,8352,25.00\n"))),
     responses(
         (status = 200, description = "The result of each row", body = Report),
-        (status = 409, description = "`upgrade-not-finished`", body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 422, description = "`unknown-encoding`, `unreadable-file`; or a required column is missing",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`upgrade-not-finished`"),
+        (status = 422, description = "`unknown-encoding`, `unreadable-file`; or a required column is missing"),
     )
 )]
 pub(super) async fn gift_cards(
     State(app): State<App>,
     authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(id): Path<CinemaId>,
     Query(options): Query<Options>,
     request: Request,
 ) -> Result<Json<Report>, Problem> {
     app.require_version(domain::versions::IMPORTS)?;
-    let caller = CallerContext::new(&authorized, origin, true);
     let table = (super::gift_cards::FIELDS, super::gift_cards::LAYOUTS, super::gift_cards::MAX_ROWS);
     let (mut import, rows) = Import::read(&app, (id, caller), (options, request), table).await?;
     import.may_end = authorized.may_here("gift_code", "block");
@@ -144,21 +138,19 @@ pub(super) async fn gift_cards(
         (String = "application/octet-stream", example = "barcode,date,time,hall,seat\n4006381333931,2026-01-03,14:00,Hall 1,C7\n"))),
     responses(
         (status = 200, description = "The result of each row", body = Report),
-        (status = 409, description = "`upgrade-not-finished`", body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 422, description = "`unknown-encoding`, `unreadable-file`; or a required column is missing",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`upgrade-not-finished`"),
+        (status = 422, description = "`unknown-encoding`, `unreadable-file`; or a required column is missing"),
     )
 )]
 pub(super) async fn tickets(
     State(app): State<App>,
     authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(id): Path<CinemaId>,
     Query(options): Query<Options>,
     request: Request,
 ) -> Result<Json<Report>, Problem> {
     app.require_version(domain::versions::IMPORTS)?;
-    let caller = CallerContext::new(&authorized, origin, true);
     let table = (super::tickets::FIELDS, super::tickets::LAYOUTS, super::tickets::MAX_ROWS);
     let (mut import, rows) = Import::read(&app, (id, caller), (options, request), table).await?;
     import.may_end = authorized.may_here("reservation", "cancel");

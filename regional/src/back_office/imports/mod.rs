@@ -15,17 +15,13 @@ mod tests;
 mod tickets;
 mod words;
 
-use axum::extract::DefaultBodyLimit;
 use common::authz::Permission;
-use common::routes;
-use utoipa_axum::router::OpenApiRouter;
 
-use crate::runtime::app::App;
-use crate::runtime::feature::Feature;
+use crate::runtime::feature::{Feature, router};
 use crate::runtime::forward::route;
 
 pub const FEATURE: Feature = Feature {
-    routes,
+    routes: router![[http::programme], [http::gift_cards], [http::tickets]],
     permissions: PERMISSIONS,
     calls: &[route::<tickets::TicketsCall>(), route::<tickets::VoidCall>()],
     ..Feature::NONE
@@ -36,11 +32,3 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/cinemas/{id}/imports/gift-cards", Permission::Role("gift_code", "issue")),
     ("POST", "/v1/cinemas/{id}/imports/tickets", Permission::Role("show", "write")),
 ];
-
-fn routes() -> OpenApiRouter<App> {
-    OpenApiRouter::new()
-        .routes(routes!(http::programme))
-        .routes(routes!(http::gift_cards))
-        .routes(routes!(http::tickets))
-        .layer(DefaultBodyLimit::max(tables::MAX_FILE_BYTES))
-}

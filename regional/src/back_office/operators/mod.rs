@@ -10,14 +10,27 @@ mod problems;
 mod tests;
 
 use common::authz::Permission;
-use common::routes;
-use utoipa_axum::router::OpenApiRouter;
 
-use crate::runtime::app::App;
-use crate::runtime::feature::Feature;
+use crate::runtime::feature::{Feature, router};
 
-pub const FEATURE: Feature =
-    Feature { routes, permissions: PERMISSIONS, problems: problems::CODES, ..Feature::NONE };
+pub const FEATURE: Feature = Feature {
+    routes: router![
+        [http::cluster::cluster],
+        [http::platform::finish_upgrade],
+        [http::drain],
+        [http::undrain],
+        [http::restored],
+        [http::give_up],
+        [http::regions::add],
+        [http::regions::remove],
+        [http::voters::admit, http::voters::remove],
+        [http::shows::ownership],
+        [http::shows::start_move]
+    ],
+    permissions: PERMISSIONS,
+    problems: problems::CODES,
+    ..Feature::NONE
+};
 
 const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/cluster", Permission::Role("cluster", "read")),
@@ -34,18 +47,3 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/shows/{id}/ownership", Permission::Role("ownership", "read")),
     ("POST", "/v1/shows/{id}/moves", Permission::Role("show", "move")),
 ];
-
-fn routes() -> OpenApiRouter<App> {
-    OpenApiRouter::new()
-        .routes(routes!(http::cluster::cluster))
-        .routes(routes!(http::platform::finish_upgrade))
-        .routes(routes!(http::drain))
-        .routes(routes!(http::undrain))
-        .routes(routes!(http::restored))
-        .routes(routes!(http::give_up))
-        .routes(routes!(http::regions::add))
-        .routes(routes!(http::regions::remove))
-        .routes(routes!(http::voters::admit, http::voters::remove))
-        .routes(routes!(http::shows::ownership))
-        .routes(routes!(http::shows::start_move))
-}

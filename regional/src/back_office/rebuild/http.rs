@@ -10,9 +10,9 @@ use serde_json::json;
 use tonic::Status;
 use utoipa::ToSchema;
 
+use crate::legacy::records::adoption;
 use crate::runtime::app::App;
 use crate::runtime::forward::{self, Route};
-use crate::runtime::records;
 
 pub const ROUTE: Route = Route {
     name: "rebuild.progress",
@@ -86,7 +86,7 @@ async fn here(app: &App) -> anyhow::Result<Report> {
     Ok(Report {
         platform_version: app.view.version(),
         shows_outdated: super::count_outdated(app).await?,
-        cinemas_unreplicated: records::count_unadopted(app).await?,
+        cinemas_unreplicated: adoption::count_unadopted(app).await?,
     })
 }
 

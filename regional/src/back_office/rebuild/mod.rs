@@ -6,7 +6,6 @@
 //!
 //! Invariant: a report that calls [`require_complete`] or `reports::catch_up` never responds from rows that lack its figures.
 
-mod archived;
 mod http;
 #[cfg(test)]
 mod tests;
@@ -14,23 +13,22 @@ mod tests;
 use std::time::Duration;
 
 use common::authz::Permission;
-use common::routes;
 use common::tasks::Task;
 use common::version::READ_MODELS;
-use common::{CinemaId, Problem, ProblemCode, ShowId};
+use common::{CinemaId, JournalId, JournalKind, Problem, ProblemCode};
 use engine::leaders::LeaderError;
 use replication::Ballot;
 use serde::{Deserialize, Serialize};
-use utoipa_axum::router::OpenApiRouter;
 use uuid::Uuid;
 
+use crate::legacy::archived_shows;
 use crate::runtime::app::App;
-use crate::runtime::feature::Feature;
+use crate::runtime::feature::{Feature, router};
 use crate::runtime::forward::{self, Call};
 use crate::runtime::outage::db_failed;
 
 pub const FEATURE: Feature = Feature {
-    routes: || OpenApiRouter::new().routes(routes!(http::upgrade)),
+    routes: router![[http::upgrade]],
     permissions: &[("GET", "/v1/cluster/upgrade", Permission::Role("cluster", "read"))],
     problems: &[ProblemCode::new(
         "report-rebuilding",
@@ -52,7 +50,7 @@ pub const MOVEMENTS: i16 = 2;
 const PERIOD: Duration = Duration::from_secs(10);
 
 /// The limits of one batch, which delays the projection of sales. A longer journal is a batch of its own.
-const BATCH_SHOWS: i64 = 100;
+pub const BATCH_SHOWS: i64 = 100;
 const BATCH_ENTRIES: i64 = 5_000;
 
 /// The shows whose rows are below revision $1. Archived shows ($2) have no journal to rebuild them from. A new show has
@@ -79,16 +77,19 @@ fn tasks(app: &App) {
 
 /// Tries each outdated show once, so that one that fails does not hold up the others.
 async fn pass(app: &App) -> anyhow::Result<()> {
-    while !app.stop.is_cancelled() && archived::convert_some(app).await? {}
+    while !app.stop.is_cancelled() && archived_shows::convert_some(app).await? {}
     let mut below = Uuid::max();
     while count_outdated(app).await? > 0 {
         let batch = next_batch(app, below).await?;
         let Some(last) = batch.last() else { break };
         below = last.0;
-        let (records, shows): (Vec<ShowId>, Vec<ShowId>) =
-            batch.into_iter().partition(|id| id.holds_records());
-        for journal in records {
-            if let Err(error) = crate::runtime::journals::rewrite(app, journal).await {
+        let mut shows = Vec::new();
+        for journal in batch {
+            let JournalKind::Records(records) = journal.kind() else {
+                shows.push(journal);
+                continue;
+            };
+            if let Err(error) = crate::runtime::journals::rewrite(app, records).await {
                 tracing::error!(%journal, error = %format!("{error:#}"), "cannot rebuild read models");
             }
         }
@@ -108,7 +109,7 @@ async fn count_outdated(app: &App) -> anyhow::Result<u64> {
     Ok(count.unsigned_abs())
 }
 
-async fn next_batch(app: &App, below: Uuid) -> anyhow::Result<Vec<ShowId>> {
+async fn next_batch(app: &App, below: Uuid) -> anyhow::Result<Vec<JournalId>> {
     let select = format!(
         "SELECT h.show_id, h.seq, coalesce(p.seq > h.committed, false) AS lacks_mark
          {OUTDATED} AND h.show_id < $3 ORDER BY h.show_id DESC LIMIT $4"
@@ -116,17 +117,17 @@ async fn next_batch(app: &App, below: Uuid) -> anyhow::Result<Vec<ShowId>> {
     let rows = app.pool.get().await?.query(&select, &[&READ_MODELS, &ARCHIVED, &below, &BATCH_SHOWS]).await?;
     let (mut batch, mut entries) = (Vec::new(), 0);
     for row in rows {
-        let show = ShowId(row.get("show_id"));
+        let journal = JournalId(row.get("show_id"));
         entries += row.get::<_, i64>("seq");
         if entries > BATCH_ENTRIES && !batch.is_empty() {
             break;
         }
         if row.get("lacks_mark")
-            && let Err(error) = forward::call(app, show, &Lead).await
+            && let Err(error) = lead(app, journal).await
         {
-            tracing::warn!(%show, %error, "cannot rebuild the read models of a show yet");
+            tracing::warn!(%journal, %error, "cannot rebuild the read models of a show yet");
         }
-        batch.push(show);
+        batch.push(journal);
     }
     Ok(batch)
 }
@@ -138,16 +139,17 @@ struct Lead;
 
 impl Call for Lead {
     const NAME: &'static str = "rebuild.lead";
+    type Id = JournalId;
     type Reply = ();
 
-    async fn run(&self, app: &App, show: ShowId) -> Result<(), LeaderError> {
-        app.engine.leaders.position(show).await.map(drop)
+    async fn run(&self, app: &App, journal: JournalId) -> Result<(), LeaderError> {
+        app.engine.leaders.position(journal).await.map(drop)
     }
 }
 
 /// Makes sure that the show has a leader.
-pub async fn lead(app: &App, show: ShowId) -> Result<(), LeaderError> {
-    forward::call(app, show, &Lead).await
+pub async fn lead(app: &App, journal: JournalId) -> Result<(), LeaderError> {
+    forward::call(app, journal, &Lead).await
 }
 
 /// 503 while a show of these cinemas lacks what `revision` added to the read models.
@@ -157,8 +159,8 @@ pub async fn require_complete(app: &App, cinemas: &[CinemaId], revision: i16) ->
     let select = format!(
         "SELECT count(*) {OUTDATED} AND h.show_id IN (SELECT id FROM shows WHERE cinema_id = ANY ($3)) AND {lacks}"
     );
-    let row = app.db().await?.query_one(&select, &[&revision, &ARCHIVED, &cinemas]).await;
-    none_remain(usize::try_from(row.map_err(db_failed)?.get::<_, i64>(0)).map_err(db_failed)?)
+    let row = app.query_one(&select, &[&revision, &ARCHIVED, &cinemas]).await?;
+    none_remain(usize::try_from(row.get::<_, i64>(0)).map_err(db_failed)?)
 }
 
 /// 503 unless the number of shows whose rows are incomplete is 0.

@@ -1,6 +1,6 @@
 //! Rows that an earlier release wrote are rebuilt, and reports wait for them.
 
-use common::ShowId;
+use common::{JournalId, ShowId};
 use engine::testing::{database, owned_by, reserve_seat, show};
 use serde_json::json;
 use tokio_util::sync::CancellationToken;
@@ -110,9 +110,9 @@ async fn a_rebuild_continues_after_a_restart_and_skips_what_it_cannot_read() {
     shows.sort_unstable();
     project(&first).await;
     run(&first, &format!("{OF_RELEASE_2}; UPDATE reservations SET reference = 'old'")).await;
-    let newest_first: Vec<ShowId> = shows.iter().rev().copied().collect();
+    let newest_first: Vec<JournalId> = shows.iter().rev().copied().map(Into::into).collect();
     assert_eq!(next_batch(&first, uuid::Uuid::max()).await.unwrap(), newest_first);
-    first.projection_queue.rewrite(vec![shows[3]]).await;
+    first.projection_queue.rewrite(vec![shows[3].into()]).await;
     stop.cancel();
     projector.await.unwrap();
 

@@ -2,20 +2,17 @@
 //!
 //! Invariant: the rows of all pages add up to the takings of the same days and shows.
 
-use axum::extract::State;
-use axum::response::{IntoResponse, Response};
-use common::authz::Authorized;
-use common::http::{Json, Page, Paging, Path, Query};
-use common::problem::ProblemDetails;
-use common::{CinemaId, MovieId, Problem, ReservationId, ShowId};
+use axum::response::Response;
+use common::http::{Json, Page, Paging, Query};
+use common::{CinemaId, JournalId, MovieId, Problem, ReservationId};
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use tokio_postgres::types::ToSql;
 use utoipa::ToSchema;
 use uuid::Uuid;
 
-use super::age::Age;
 use super::period::Period;
+use super::request::ReportRequest;
 use super::takings::ShowTakings;
 use super::{daily, query};
 use crate::runtime::app::App;
@@ -38,7 +35,7 @@ pub(super) struct BookingsQuery {
     /// Only the shows of this film.
     movie_id: Option<MovieId>,
     /// Only this show.
-    show_id: Option<ShowId>,
+    show_id: Option<JournalId>,
     #[param(minimum = 1, maximum = 200)]
     limit: Option<u32>,
     /// The `next_cursor` of the previous page.
@@ -69,7 +66,7 @@ pub(super) struct BookingTakings {
 /// The day, the show and the reference that a cursor names.
 fn position(text: &str) -> Option<(Date, Uuid, String)> {
     let mut parts = text.splitn(3, ' ');
-    let (day, show) = (parts.next()?.parse().ok()?, parts.next()?.parse::<ShowId>().ok()?);
+    let (day, show) = (parts.next()?.parse().ok()?, parts.next()?.parse::<JournalId>().ok()?);
     Some((day, show.0, parts.next().filter(|reference| !reference.contains('\0'))?.to_owned()))
 }
 
@@ -90,12 +87,10 @@ async fn shows(app: &App, cinema: CinemaId, wanted: &BookingsQuery) -> Result<Op
     get, path = "/v1/cinemas/{id}/reports/bookings", tag = "reports", operation_id = "report_bookings",
     params(("id" = CinemaId, Path), BookingsQuery),
     responses((status = 200, description = "A page of rows", body = Page<BookingTakings>),
-              (status = 503, description = "`report-rebuilding`", body = ProblemDetails, content_type = "application/problem+json"))
+              (status = 503, description = "`report-rebuilding`"))
 )]
 pub(super) async fn bookings(
-    State(app): State<App>,
-    authorized: Authorized,
-    Path(id): Path<CinemaId>,
+    report: ReportRequest,
     Query(wanted): Query<BookingsQuery>,
 ) -> Result<Response, Problem> {
     let paging = Paging { limit: wanted.limit, cursor: wanted.cursor.clone() };
@@ -107,13 +102,12 @@ pub(super) async fn bookings(
             .ok_or_else(|| Problem::invalid("cursor", "is not a cursor of this list"))?,
     };
     let period = Period { from, to: wanted.to, company: None, format: None };
-    let age = Age::of(&app, id).await?;
-    let cinemas = daily::complete_cinemas(&app, &authorized, id, period).await?;
+    let cinemas = report.complete_cinemas(period).await?;
     let (shows, figure, rows) =
-        (shows(&app, id, &wanted).await?, serde_json::json!(wanted.figure), limit + 1);
+        (shows(&report.app, report.cinema, &wanted).await?, serde_json::json!(wanted.figure), limit + 1);
     let figure = figure.as_str();
     let more: [&(dyn ToSql + Sync); 5] = [&shows, &figure, &show, &reference, &rows];
-    let items = daily::items_of(&app, &cinemas, period, (BOOKINGS, &more), |day| {
+    let items = daily::items_of(&report.app, &cinemas, period, (BOOKINGS, &more), |day| {
         let (row, takings) = (day.row, ShowTakings::of(day));
         let own = row.get::<_, Option<&[u8]>>("own");
         let reservation_id = own.and_then(|own| ReservationId::of(takings.show_id, own));
@@ -123,5 +117,5 @@ pub(super) async fn bookings(
     let page = Page::of(items, limit, |BookingTakings { takings, reference, .. }| {
         format!("{} {} {reference}", takings.business_date, takings.show_id)
     });
-    Ok(age.mark(Json(page).into_response()))
+    Ok(report.mark(Json(page)))
 }

@@ -6,16 +6,18 @@ use std::collections::HashMap;
 use std::ops::Range;
 use std::time::Duration;
 
-use common::{CinemaId, Problem, ShowId, clock};
+use common::{CinemaId, JournalId, Problem, clock};
+use domain::JournalState;
 use futures::future::join_all;
 use jiff::{SignedDuration, Timestamp};
 use tokio::time::{Instant, timeout_at};
 use uuid::Uuid;
 
+use super::query;
 use super::scope::ReportedCinema;
 use crate::back_office::rebuild::{self, ARCHIVED, MOVEMENTS};
 use crate::runtime::app::App;
-use crate::runtime::outage::db_failed;
+use crate::runtime::sql::Params;
 
 const PATIENCE: Duration = Duration::from_secs(3);
 const POLL: Duration = Duration::from_millis(20);
@@ -57,7 +59,7 @@ SELECT h.show_id, h.seq, h.committed, h.promised_epoch = $3 AS is_archived, p.re
 
 /// A journal in the local store.
 struct Position {
-    show: ShowId,
+    journal: JournalId,
     /// The last entry, which may never be committed.
     last: u64,
     committed: u64,
@@ -106,9 +108,9 @@ pub async fn for_closing(app: &App, cinema: CinemaId, span: &Range<Timestamp>) -
     let mut behind = wait(app, &journals).await?;
     // A leader that is lost may have acknowledged a sale without telling the stores of its commit. The next one does.
     let unmarked = behind.iter().filter(|p| p.committed < p.last && !p.is_archived && !p.is_led);
-    let calls: Vec<_> = unmarked.take(MOST_REWRITTEN).map(|p| rebuild::lead(app, p.show)).collect();
+    let calls: Vec<_> = unmarked.take(MOST_REWRITTEN).map(|p| rebuild::lead(app, p.journal)).collect();
     if join_all(calls).await.iter().any(Result::is_ok) {
-        let ids: Vec<Uuid> = behind.iter().map(|p| p.show.0).collect();
+        let ids: Vec<Uuid> = behind.iter().map(|p| p.journal.0).collect();
         behind = wait(app, &ids).await?;
     }
     rebuild::none_remain(behind.iter().filter(|p| p.complete < p.committed).count())
@@ -119,7 +121,7 @@ pub async fn for_closing(app: &App, cinema: CinemaId, span: &Range<Timestamp>) -
 async fn unprojected(app: &App, cinema: CinemaId, since: Timestamp) -> Result<Vec<Uuid>, Problem> {
     // An id begins with 48 bits of milliseconds.
     let first = Uuid::from_u128(u128::from(since.as_millisecond().unsigned_abs()) << 80);
-    let rows = super::query(app, UNPROJECTED, &[&cinema.home_tag().as_slice(), &first, &ARCHIVED]).await?;
+    let rows = query(app, UNPROJECTED, &[&cinema.home_tag().as_slice(), &first, &ARCHIVED]).await?;
     if rows.len() > MOST_REWRITTEN {
         rebuild::none_remain(rows.len())?;
     }
@@ -133,12 +135,8 @@ async fn known_journals(
     span: &Range<Timestamp>,
 ) -> Result<Vec<Uuid>, Problem> {
     let (ids, books): (Vec<Uuid>, Vec<Uuid>) = cinemas.iter().map(|id| (id.0, id.book().0)).unzip();
-    let rows = super::query(
-        app,
-        JOURNALS,
-        &[&ids, &books, &shows_from, &span.start, &span.end, &MOVEMENTS, &ARCHIVED],
-    )
-    .await?;
+    let params: Params<'_> = &[&ids, &books, &shows_from, &span.start, &span.end, &MOVEMENTS, &ARCHIVED];
+    let rows = query(app, JOURNALS, params).await?;
     Ok(rows.iter().map(|row| row.get(0)).collect())
 }
 
@@ -152,10 +150,10 @@ async fn wait(app: &App, journals: &[Uuid]) -> Result<Vec<Position>, Problem> {
         if behind.is_empty() || outdated.clone().count() > MOST_REWRITTEN || Instant::now() >= deadline {
             return Ok(behind);
         }
-        let outdated: Vec<ShowId> = outdated.filter(|p| !p.is_archived).map(|p| p.show).collect();
+        let outdated: Vec<JournalId> = outdated.filter(|p| !p.is_archived).map(|p| p.journal).collect();
         // The commits of this process's leaders are in the queue already.
         for position in behind.iter().filter(|p| !p.is_archived && (!p.is_led || p.revision.is_none())) {
-            app.projection_queue.add(position.show);
+            app.projection_queue.add(position.journal);
         }
         if !outdated.is_empty() {
             // The positions tell whether it has finished.
@@ -163,27 +161,26 @@ async fn wait(app: &App, journals: &[Uuid]) -> Result<Vec<Position>, Problem> {
         }
         app.projection_queue.caught_up().await;
         tokio::time::sleep(POLL).await;
-        let ids: Vec<Uuid> = behind.iter().map(|p| p.show.0).collect();
-        let wanted: HashMap<ShowId, u64> = behind.iter().map(|p| (p.show, p.last)).collect();
+        let ids: Vec<Uuid> = behind.iter().map(|p| p.journal.0).collect();
+        let wanted: HashMap<JournalId, u64> = behind.iter().map(|p| (p.journal, p.last)).collect();
         behind = positions(app, &ids).await?;
         // A show that goes on selling must not prolong the wait.
         for position in &mut behind {
-            position.last = position.last.min(wanted[&position.show]);
+            position.last = position.last.min(wanted[&position.journal]);
         }
     }
 }
 
 async fn positions(app: &App, journals: &[Uuid]) -> Result<Vec<Position>, Problem> {
-    let rows =
-        app.db().await?.query(POSITIONS, &[&journals, &MOVEMENTS, &ARCHIVED]).await.map_err(db_failed)?;
+    let rows = app.query(POSITIONS, &[&journals, &MOVEMENTS, &ARCHIVED]).await?;
     let position = |row: &tokio_postgres::Row| {
-        let show = ShowId(row.get("show_id"));
+        let journal = JournalId(row.get("show_id"));
         let [stored, committed, complete] =
             ["seq", "committed", "complete"].map(|column| row.get::<_, i64>(column).unsigned_abs());
         // A store records a commit shortly after the response to the cashier.
-        let led = app.engine.leaders.get_if_led(show).map(|handle| handle.read(|state| state.seq));
+        let led = app.engine.leaders.journal_if_led(journal).map(|handle| handle.read(JournalState::seq));
         Position {
-            show,
+            journal,
             last: led.map_or(stored, |led| led.max(committed)),
             committed: committed.max(led.unwrap_or(0)),
             complete,

@@ -1,10 +1,7 @@
 //! The distributor's return: the tickets of each show and category.
 
-use axum::extract::State;
 use axum::response::Response;
-use common::authz::Authorized;
-use common::http::{Page, Path, Query};
-use common::problem::ProblemDetails;
+use common::http::{Page, Query};
 use common::text::fold;
 use common::{CinemaId, Money, MovieId, Problem, ShowId};
 use jiff::civil::Date;
@@ -12,12 +9,11 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use utoipa::ToSchema;
 
-use super::age::Age;
-use super::daily::{self, DayRow};
+use super::daily::DayRow;
 use super::output::{Format, ReportRow, respond};
 use super::period::Period;
+use super::request::ReportRequest;
 use super::sales::amounts;
-use crate::runtime::app::App;
 
 pub(super) const DISTRIBUTOR: &str = include_str!("distributor.sql");
 
@@ -134,22 +130,18 @@ pub(super) fn keep_films_of(distributor: &str, lines: &mut Vec<DistributorLine>)
     get, path = "/v1/cinemas/{id}/reports/distributor", tag = "reports", operation_id = "report_distributor",
     params(("id" = CinemaId, Path), DistributorQuery),
     responses((status = 200, description = "All rows", content((Page<DistributorLine> = "application/json"), (String = "text/csv"))),
-              (status = 503, description = "`report-rebuilding`", body = ProblemDetails, content_type = "application/problem+json"))
+              (status = 503, description = "`report-rebuilding`"))
 )]
 pub(super) async fn distributor(
-    State(app): State<App>,
-    authorized: Authorized,
-    Path(id): Path<CinemaId>,
+    report: ReportRequest,
     Query(query): Query<DistributorQuery>,
 ) -> Result<Response, Problem> {
     let DistributorQuery { from, to, company, distributor, format } = query;
-    let (period, age) = (Period { from, to, company, format }, Age::of(&app, id).await?);
-    let mut items = daily::items(&app, &authorized, id, period, (DISTRIBUTOR, &[&false]), |day| {
-        Ok(DistributorLine::of(day))
-    })
-    .await?;
+    let period = Period { from, to, company, format };
+    let mut items =
+        report.items(period, (DISTRIBUTOR, &[&false]), |day| Ok(DistributorLine::of(day))).await?;
     if let Some(distributor) = distributor {
         keep_films_of(&distributor, &mut items);
     }
-    Ok(age.mark(respond(items, format, &period.file("distributor"))?))
+    Ok(report.mark(respond(items, format, &period.file("distributor"))?))
 }

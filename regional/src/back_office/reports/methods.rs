@@ -1,20 +1,16 @@
 //! The money that a cinema received and returned, by method of payment.
 
-use axum::extract::State;
 use axum::response::Response;
-use common::authz::Authorized;
-use common::http::{Page, Path, Query};
-use common::problem::ProblemDetails;
+use common::http::{Page, Query};
 use common::{CinemaId, Money, Problem};
 use domain::Method;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::age::Age;
 use super::output::{ReportRow, respond};
 use super::period::Period;
-use super::{daily, named};
-use crate::runtime::app::App;
+use super::request::ReportRequest;
+use crate::runtime::sql::named;
 
 pub(super) const METHODS: &str = include_str!("methods.sql");
 
@@ -52,33 +48,31 @@ impl ReportRow for MethodTotal {
     get, path = "/v1/cinemas/{id}/reports/methods", tag = "reports", operation_id = "report_methods",
     params(("id" = CinemaId, Path), Period),
     responses((status = 200, description = "All rows", content((Page<MethodTotal> = "application/json"), (String = "text/csv"))),
-              (status = 503, description = "`report-rebuilding`", body = ProblemDetails, content_type = "application/problem+json"))
+              (status = 503, description = "`report-rebuilding`"))
 )]
 pub(super) async fn methods(
-    State(app): State<App>,
-    authorized: Authorized,
-    Path(id): Path<CinemaId>,
+    report: ReportRequest,
     Query(period): Query<Period>,
 ) -> Result<Response, Problem> {
-    let age = Age::of(&app, id).await?;
-    let mut items = daily::items(&app, &authorized, id, period, (METHODS, &[]), |day| {
-        Ok(MethodTotal {
-            cinema_id: day.cinema.id,
-            cinema_name: day.cinema.name.clone(),
-            method: named(day.row, "method")?,
-            paid: day.money("paid"),
-            refunded: day.money("refunded"),
-            refunded_manually: day.money("refunded_manually"),
-            charged_back: day.money("charged_back"),
-            total: day.money("total"),
-            gift_cards_sold: day.money("gift_cards_sold"),
-            other_cinemas_cards: day.money("other_cinemas_cards"),
-            business_date: day.business_date,
+    let mut items = report
+        .items(period, (METHODS, &[]), |day| {
+            Ok(MethodTotal {
+                cinema_id: day.cinema.id,
+                cinema_name: day.cinema.name.clone(),
+                method: named(day.row, "method")?,
+                paid: day.money("paid"),
+                refunded: day.money("refunded"),
+                refunded_manually: day.money("refunded_manually"),
+                charged_back: day.money("charged_back"),
+                total: day.money("total"),
+                gift_cards_sold: day.money("gift_cards_sold"),
+                other_cinemas_cards: day.money("other_cinemas_cards"),
+                business_date: day.business_date,
+            })
         })
-    })
-    .await?;
+        .await?;
     items.sort_by_cached_key(|sum| {
         (sum.cinema_id, sum.business_date.clone(), sum.method as u8, sum.total.currency)
     });
-    Ok(age.mark(respond(items, period.format, &period.file("methods"))?))
+    Ok(report.mark(respond(items, period.format, &period.file("methods"))?))
 }

@@ -3,7 +3,6 @@
 //! Invariants: every amount of a period is a sum of rows of the table `movements`, which never change. Amounts of
 //! different currencies are never added.
 
-pub mod age;
 mod bookings;
 pub mod catch_up;
 pub mod daily;
@@ -15,6 +14,7 @@ pub mod output;
 mod owed;
 mod payouts;
 pub mod period;
+pub mod request;
 mod returns;
 mod sales;
 pub mod scope;
@@ -23,21 +23,32 @@ mod takings;
 pub mod tests;
 
 use common::authz::Permission;
-use common::routes;
 use common::{Problem, ProblemCode};
-use serde::de::DeserializeOwned;
 use tokio_postgres::Row;
-use tokio_postgres::types::ToSql;
-use utoipa_axum::router::OpenApiRouter;
 
 pub use self::returns::pause::pause_returns;
 use crate::runtime::app::App;
-use crate::runtime::feature::Feature;
+use crate::runtime::feature::{Feature, router};
 use crate::runtime::outage::db_failed;
 use crate::runtime::records;
+use crate::runtime::sql::Params;
 
 pub const FEATURE: Feature = Feature {
-    routes,
+    routes: router![
+        [takings::takings],
+        [sales::sales],
+        [distributor::distributor],
+        [occupancy::occupancy],
+        [bookings::bookings],
+        [returns::http::list, returns::http::create],
+        [returns::http::replace, returns::http::delete],
+        [returns::http::send],
+        [methods::methods],
+        [movements::movements],
+        [owed::owed_money],
+        [payouts::list],
+        [payouts::list_lines]
+    ],
     permissions: PERMISSIONS,
     problems: PROBLEMS,
     records: &[records::kind::<returns::schedule::ScheduleRecord>()],
@@ -71,35 +82,13 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/payout-lines", Permission::Role("payout", "read")),
 ];
 
-fn routes() -> OpenApiRouter<App> {
-    OpenApiRouter::new()
-        .routes(routes!(takings::takings))
-        .routes(routes!(sales::sales))
-        .routes(routes!(distributor::distributor))
-        .routes(routes!(occupancy::occupancy))
-        .routes(routes!(bookings::bookings))
-        .routes(routes!(returns::http::list, returns::http::create))
-        .routes(routes!(returns::http::replace, returns::http::delete))
-        .routes(routes!(returns::http::send))
-        .routes(routes!(methods::methods))
-        .routes(routes!(movements::movements))
-        .routes(routes!(owed::owed_money))
-        .routes(routes!(payouts::list))
-        .routes(routes!(payouts::list_lines))
-}
-
 /// Runs a statement without just-in-time compilation. Postgres chooses that by estimates which grow with the tables, and
 /// it takes longer than these statements do.
-async fn query(app: &App, select: &str, parameters: &[&(dyn ToSql + Sync)]) -> Result<Vec<Row>, Problem> {
+async fn query(app: &App, select: &str, parameters: Params<'_>) -> Result<Vec<Row>, Problem> {
     let mut client = app.db().await?;
     let transaction = client.transaction().await.map_err(db_failed)?;
     transaction.batch_execute("SET LOCAL jit = off").await.map_err(db_failed)?;
     let rows = transaction.query(select, parameters).await.map_err(db_failed)?;
     transaction.commit().await.map_err(db_failed)?;
     Ok(rows)
-}
-
-/// The value of an enum, or of an optional one, whose name a column has.
-fn named<T: DeserializeOwned>(row: &Row, column: &str) -> Result<T, Problem> {
-    serde_json::from_value(row.get::<_, Option<&str>>(column).into()).map_err(db_failed)
 }

@@ -2,12 +2,9 @@
 
 use std::ops::Range;
 
-use axum::extract::State;
 use axum::response::Response;
-use common::authz::Authorized;
-use common::http::{Page, Path, Query};
-use common::problem::ProblemDetails;
-use common::{CinemaId, Money, PaymentId, Problem, ShowId, UserId};
+use common::http::{Page, Query};
+use common::{CinemaId, JournalId, Money, PaymentId, Problem, UserId};
 use domain::movements::MovementKind;
 use domain::{Method, SalesChannel};
 use futures::{Stream, StreamExt, stream};
@@ -17,14 +14,15 @@ use tokio_postgres::Row;
 use utoipa::ToSchema;
 use uuid::Uuid;
 
-use super::age::Age;
 use super::output::{ReportRow, respond_in_parts};
 use super::period::Period;
+use super::query;
+use super::request::ReportRequest;
 use super::scope::ReportedCinema;
-use super::{daily, named, query};
 use crate::catalogue::shows::view::{business_date, local_text};
 use crate::runtime::app::App;
 use crate::runtime::outage::db_failed;
+use crate::runtime::sql::named;
 
 /// The number of rows that are read at once.
 pub const PART: u16 = 2_000;
@@ -69,7 +67,7 @@ impl ReportRow for MoneyMovement {
 
 impl MoneyMovement {
     fn stored(cinema: &ReportedCinema, row: &Row) -> Result<Self, Problem> {
-        let (at, show) = (row.get("at"), ShowId(row.get("show_id")));
+        let (at, show) = (row.get("at"), JournalId(row.get("show_id")));
         let currency = row.get::<_, &str>("currency").parse().map_err(db_failed)?;
         Ok(Self {
             cinema_id: cinema.id,
@@ -126,20 +124,17 @@ pub fn parts(
     get, path = "/v1/cinemas/{id}/reports/movements", tag = "reports", operation_id = "report_movements",
     params(("id" = CinemaId, Path), Period),
     responses((status = 200, description = "All rows", content((Page<MoneyMovement> = "application/json"), (String = "text/csv"))),
-              (status = 503, description = "`report-rebuilding`", body = ProblemDetails, content_type = "application/problem+json"))
+              (status = 503, description = "`report-rebuilding`"))
 )]
 pub(super) async fn movements(
-    State(app): State<App>,
-    authorized: Authorized,
-    Path(id): Path<CinemaId>,
+    report: ReportRequest,
     Query(period): Query<Period>,
 ) -> Result<Response, Problem> {
-    let age = Age::of(&app, id).await?;
     let mut lists = Vec::new();
-    for cinema in daily::complete_cinemas(&app, &authorized, id, period).await? {
+    for cinema in report.complete_cinemas(period).await? {
         let span = period.span(&cinema.zone)?;
-        lists.push(parts(app.clone(), cinema, span, Selection::All));
+        lists.push(parts(report.app.clone(), cinema, span, Selection::All));
     }
     let parts = stream::iter(lists).flatten().boxed();
-    Ok(age.mark(respond_in_parts(parts, period.format, &period.file("movements")).await?))
+    Ok(report.mark(respond_in_parts(parts, period.format, &period.file("movements")).await?))
 }

@@ -1,19 +1,14 @@
 //! How full the shows are. Unlike the reports of money, it states the present: a later cancellation changes a past show.
 
-use axum::extract::State;
 use axum::response::Response;
-use common::authz::Authorized;
-use common::http::{Page, Path, Query};
-use common::problem::ProblemDetails;
+use common::http::{Page, Query};
 use common::{CinemaId, HallId, Money, MovieId, Problem, ShowId};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::age::Age;
-use super::daily;
 use super::output::{ReportRow, respond};
 use super::period::Period;
-use crate::runtime::app::App;
+use super::request::ReportRequest;
 
 const OCCUPANCY: &str = include_str!("occupancy.sql");
 
@@ -57,36 +52,34 @@ impl ReportRow for ShowOccupancy {
     get, path = "/v1/cinemas/{id}/reports/occupancy", tag = "reports", operation_id = "report_occupancy",
     params(("id" = CinemaId, Path), Period),
     responses((status = 200, description = "All rows", content((Page<ShowOccupancy> = "application/json"), (String = "text/csv"))),
-              (status = 503, description = "`report-rebuilding`", body = ProblemDetails, content_type = "application/problem+json"))
+              (status = 503, description = "`report-rebuilding`"))
 )]
 pub(super) async fn occupancy(
-    State(app): State<App>,
-    authorized: Authorized,
-    Path(id): Path<CinemaId>,
+    report: ReportRequest,
     Query(period): Query<Period>,
 ) -> Result<Response, Problem> {
-    let age = Age::of(&app, id).await?;
-    let items = daily::items(&app, &authorized, id, period, (OCCUPANCY, &[]), |day| {
-        let row = day.row;
-        let [seats, sold, blocked] = ["seats", "sold", "blocked"].map(|column| row.get::<_, i32>(column));
-        Ok(ShowOccupancy {
-            cinema_id: day.cinema.id,
-            cinema_name: day.cinema.name.clone(),
-            show_id: ShowId(row.get("id")),
-            movie_id: MovieId(row.get("movie_id")),
-            title: row.get("title"),
-            distributor: row.get("distributor"),
-            hall_id: HallId(row.get("hall_id")),
-            hall_name: row.get("hall_name"),
-            starts_at_local: row.get("starts_at_local"),
-            seats,
-            sold,
-            blocked,
-            percent: (seats > 0).then(|| (1000.0 * f64::from(sold) / f64::from(seats)).round() / 10.0),
-            gross: day.money("gross"),
-            business_date: day.business_date,
+    let items = report
+        .items(period, (OCCUPANCY, &[]), |day| {
+            let row = day.row;
+            let [seats, sold, blocked] = ["seats", "sold", "blocked"].map(|column| row.get::<_, i32>(column));
+            Ok(ShowOccupancy {
+                cinema_id: day.cinema.id,
+                cinema_name: day.cinema.name.clone(),
+                show_id: ShowId(row.get("id")),
+                movie_id: MovieId(row.get("movie_id")),
+                title: row.get("title"),
+                distributor: row.get("distributor"),
+                hall_id: HallId(row.get("hall_id")),
+                hall_name: row.get("hall_name"),
+                starts_at_local: row.get("starts_at_local"),
+                seats,
+                sold,
+                blocked,
+                percent: (seats > 0).then(|| (1000.0 * f64::from(sold) / f64::from(seats)).round() / 10.0),
+                gross: day.money("gross"),
+                business_date: day.business_date,
+            })
         })
-    })
-    .await?;
-    Ok(age.mark(respond(items, period.format, &period.file("occupancy"))?))
+        .await?;
+    Ok(report.mark(respond(items, period.format, &period.file("occupancy"))?))
 }

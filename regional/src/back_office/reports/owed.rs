@@ -1,21 +1,18 @@
 //! The money that a cinema owes to customers at present.
 
-use axum::extract::State;
 use axum::response::Response;
-use common::authz::Authorized;
-use common::http::{Page, Path, Query};
-use common::problem::ProblemDetails;
-use common::{CinemaId, Money, PaymentId, Problem, ShowId};
+use common::http::{Page, Query};
+use common::{CinemaId, JournalId, Money, PaymentId, Problem};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::age::Age;
 use super::output::{Format, ReportRow, respond};
+use super::request::ReportRequest;
 use super::scope;
 use crate::back_office::rebuild;
 use crate::catalogue::shows::view::local_text;
-use crate::runtime::app::App;
 use crate::runtime::outage::db_failed;
+use crate::runtime::sql;
 
 #[derive(Deserialize, utoipa::IntoParams)]
 #[serde(deny_unknown_fields)]
@@ -58,22 +55,19 @@ SELECT p.show_id, p.own, p.owed, p.reason, p.created_at, r.reference, s.currency
     get, path = "/v1/cinemas/{id}/reports/owed-money", tag = "reports", operation_id = "report_owed_money",
     params(("id" = CinemaId, Path), OwedQuery),
     responses((status = 200, description = "All rows", content((Page<OwedPayment> = "application/json"), (String = "text/csv"))),
-              (status = 503, description = "`report-rebuilding`", body = ProblemDetails, content_type = "application/problem+json"))
+              (status = 503, description = "`report-rebuilding`"))
 )]
 pub(super) async fn owed_money(
-    State(app): State<App>,
-    authorized: Authorized,
-    Path(id): Path<CinemaId>,
+    report: ReportRequest,
     Query(query): Query<OwedQuery>,
 ) -> Result<Response, Problem> {
-    let age = Age::of(&app, id).await?;
-    let cinemas = scope::cinemas(&app, &authorized, id, query.company).await?;
-    app.projection_queue.caught_up().await;
-    rebuild::require_complete(&app, &scope::ids(&cinemas), rebuild::RECEIPTS).await?;
-    let (client, mut items) = (app.db().await?, Vec::new());
+    let cinemas = report.cinemas(query.company).await?;
+    report.app.projection_queue.caught_up().await;
+    rebuild::require_complete(&report.app, &scope::ids(&cinemas), rebuild::RECEIPTS).await?;
+    let (client, mut items) = (report.app.db().await?, Vec::new());
     for cinema in cinemas {
         for row in client.query(OWED, &[&cinema.id.0]).await.map_err(db_failed)? {
-            let payment = PaymentId::of(ShowId(row.get("show_id")), row.get("own"));
+            let payment = PaymentId::of(JournalId(row.get("show_id")), row.get("own"));
             items.push(OwedPayment {
                 cinema_id: cinema.id,
                 cinema_name: cinema.name.clone(),
@@ -81,12 +75,9 @@ pub(super) async fn owed_money(
                 reference: row.get("reference"),
                 paid_at_local: local_text(row.get("created_at"), &cinema.zone),
                 reason: row.get("reason"),
-                amount: Money::new(
-                    row.get("owed"),
-                    row.get::<_, &str>("currency").parse().map_err(db_failed)?,
-                ),
+                amount: sql::money(&row, "owed")?,
             });
         }
     }
-    Ok(age.mark(respond(items, query.format, "owed-money")?))
+    Ok(report.mark(respond(items, query.format, "owed-money")?))
 }

@@ -5,8 +5,7 @@ use std::collections::{BTreeSet, HashMap};
 use axum::extract::State;
 use axum::response::Response;
 use common::http::{Page, Query};
-use common::problem::ProblemDetails;
-use common::{CinemaId, Money, PaymentId, Problem, ShowId};
+use common::{CinemaId, JournalId, Money, PaymentId, Problem};
 use jiff::civil::Date;
 use jiff::tz::Offset;
 use serde::{Deserialize, Serialize};
@@ -16,8 +15,8 @@ use uuid::Uuid;
 use super::output::{Format, ReportRow, respond};
 use super::{catch_up, period};
 use crate::runtime::app::App;
-use crate::runtime::outage::db_failed;
 use crate::runtime::providers::payouts::{BalanceTransaction, Payout, TransactionKind};
+use crate::runtime::sql;
 use crate::sales::payments::payouts;
 
 const MAX_LINES: usize = 200_000;
@@ -134,19 +133,19 @@ fn payment_of(transaction: &BalanceTransaction) -> Option<PaymentId> {
 async fn lines_of(app: &App, payout: &Payout) -> Result<Vec<PayoutLine>, Problem> {
     let transactions = payouts::transactions(app, payout).await?;
     let (shows, own): (Vec<Uuid>, Vec<Vec<u8>>) =
-        transactions.iter().filter_map(payment_of).map(|id| (id.show().0, id.own().to_vec())).unzip();
+        transactions.iter().filter_map(payment_of).map(|id| (id.journal().0, id.own().to_vec())).unzip();
     let distinct: Vec<Uuid> = shows.iter().copied().collect::<BTreeSet<_>>().into_iter().collect();
     catch_up::for_shows(app, &distinct).await?;
     let mut recorded = HashMap::new();
-    for row in app.db().await?.query(RECORDED, &[&shows, &own, &distinct]).await.map_err(db_failed)? {
+    for row in app.query(RECORDED, &[&shows, &own, &distinct]).await? {
         let payment = Recorded {
             cinema: CinemaId(row.get("cinema_id")),
-            amount: Money::new(row.get("amount"), row.get::<_, &str>("currency").parse().map_err(db_failed)?),
+            amount: sql::money(&row, "amount")?,
             refunds: row.get("refunds"),
             is_disputed: row.get("is_disputed"),
             is_paid_out: false,
         };
-        if let Some(id) = PaymentId::of(ShowId(row.get("show_id")), row.get("own")) {
+        if let Some(id) = PaymentId::of(JournalId(row.get("show_id")), row.get("own")) {
             recorded.insert(id, payment);
         }
     }
@@ -215,7 +214,7 @@ impl PayoutQuery {
     get, path = "/v1/payouts", tag = "reports", operation_id = "list_payouts",
     params(PayoutQuery),
     responses((status = 200, description = "All payouts, the oldest first", content((Page<MatchedPayout> = "application/json"), (String = "text/csv"))),
-              (status = 503, description = "`provider-unavailable`, `report-rebuilding`", body = ProblemDetails, content_type = "application/problem+json"))
+              (status = 503, description = "`provider-unavailable`, `report-rebuilding`"))
 )]
 pub(super) async fn list(
     State(app): State<App>,
@@ -236,7 +235,7 @@ pub(super) async fn list(
     get, path = "/v1/payout-lines", tag = "reports", operation_id = "list_payout_lines",
     params(PayoutQuery),
     responses((status = 200, description = "All lines", content((Page<PayoutLine> = "application/json"), (String = "text/csv"))),
-              (status = 503, description = "`provider-unavailable`, `report-rebuilding`", body = ProblemDetails, content_type = "application/problem+json"))
+              (status = 503, description = "`provider-unavailable`, `report-rebuilding`"))
 )]
 pub(super) async fn list_lines(
     State(app): State<App>,

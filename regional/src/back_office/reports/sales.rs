@@ -1,22 +1,18 @@
 //! What a cinema sold, from the lines of its receipts. Receipts never change, so neither do the figures of a past day.
 
-use axum::extract::State;
 use axum::response::Response;
-use common::authz::Authorized;
-use common::http::{Page, Path, Query};
-use common::problem::ProblemDetails;
+use common::http::{Page, Query};
 use common::{CinemaId, Money, MovieId, Problem};
 use domain::{LineKind, SalesChannel};
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::age::Age;
-use super::daily::{self, DayRow};
-use super::named;
+use super::daily::DayRow;
 use super::output::{Format, ReportRow, respond};
 use super::period::Period;
-use crate::runtime::app::App;
+use super::request::ReportRequest;
+use crate::runtime::sql::named;
 
 pub(super) const SALES: &str = include_str!("sales.sql");
 
@@ -97,12 +93,10 @@ pub(super) fn amounts(day: &DayRow<'_>) -> [Money; 3] {
     get, path = "/v1/cinemas/{id}/reports/sales", tag = "reports", operation_id = "report_sales",
     params(("id" = CinemaId, Path), SalesQuery),
     responses((status = 200, description = "All rows", content((Page<SalesTotal> = "application/json"), (String = "text/csv"))),
-              (status = 503, description = "`report-rebuilding`", body = ProblemDetails, content_type = "application/problem+json"))
+              (status = 503, description = "`report-rebuilding`"))
 )]
 pub(super) async fn sales(
-    State(app): State<App>,
-    authorized: Authorized,
-    Path(id): Path<CinemaId>,
+    report: ReportRequest,
     Query(query): Query<SalesQuery>,
 ) -> Result<Response, Problem> {
     let SalesQuery { from, to, company, by, format } = query;
@@ -110,9 +104,8 @@ pub(super) async fn sales(
     let [film, category, rate] =
         [Grouping::Film, Grouping::Category, Grouping::TaxRate].map(|group| by.is_none_or(|by| by == group));
     let channel = by == Some(Grouping::Channel);
-    let age = Age::of(&app, id).await?;
-    let items =
-        daily::items(&app, &authorized, id, period, (SALES, &[&film, &category, &rate, &channel]), |day| {
+    let items = report
+        .items(period, (SALES, &[&film, &category, &rate, &channel]), |day| {
             let (row, [gross, tax, net]) = (day.row, amounts(&day));
             Ok(SalesTotal {
                 cinema_id: day.cinema.id,
@@ -134,5 +127,5 @@ pub(super) async fn sales(
             })
         })
         .await?;
-    Ok(age.mark(respond(items, format, &period.file("sales"))?))
+    Ok(report.mark(respond(items, format, &period.file("sales"))?))
 }

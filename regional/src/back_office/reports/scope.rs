@@ -5,12 +5,17 @@ use common::{CinemaId, Problem};
 
 use crate::catalogue::rights::Reach;
 use crate::runtime::app::App;
-use crate::runtime::outage::db_failed;
 
 pub struct ReportedCinema {
     pub id: CinemaId,
     pub name: String,
     pub zone: String,
+}
+
+impl ReportedCinema {
+    pub fn stored(row: &tokio_postgres::Row) -> Self {
+        Self { id: CinemaId(row.get("id")), name: row.get("name"), zone: row.get("time_zone") }
+    }
 }
 
 pub fn ids(cinemas: &[ReportedCinema]) -> Vec<CinemaId> {
@@ -34,14 +39,7 @@ pub async fn cinemas(
         wanted.extend(others.iter().filter(is_wanted).map(|other| other.0));
     }
     let select = "SELECT id, name, time_zone FROM cinemas WHERE id = ANY($1) ORDER BY name_key, id";
-    let rows = app.db().await?.query(select, &[&wanted]).await.map_err(db_failed)?;
-    let found: Vec<ReportedCinema> = rows
-        .iter()
-        .map(|row| ReportedCinema {
-            id: CinemaId(row.get("id")),
-            name: row.get("name"),
-            zone: row.get("time_zone"),
-        })
-        .collect();
+    let rows = app.query(select, &[&wanted]).await?;
+    let found: Vec<ReportedCinema> = rows.iter().map(ReportedCinema::stored).collect();
     if found.is_empty() { Err(Problem::not_found("cinema")) } else { Ok(found) }
 }

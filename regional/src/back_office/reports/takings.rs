@@ -1,19 +1,17 @@
 //! The managers' overview of what each show took.
 
-use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use common::authz::Authorized;
-use common::http::{Json, Path, Query};
-use common::problem::ProblemDetails;
-use common::{CinemaId, Money, MovieId, Problem, ShowId};
+use common::http::{Json, Query};
+use common::{CinemaId, JournalId, Money, MovieId, Problem};
+use domain::Goods;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::age::Age;
-use super::daily::{self, DayRow};
+use super::daily::DayRow;
 use super::output::{Format, ReportRow, respond};
 use super::period::Period;
-use crate::runtime::app::App;
+use super::request::ReportRequest;
+use crate::legacy::days::implied_goods;
 
 pub(super) const TAKINGS: &str = concat!(include_str!("taken.sql"), include_str!("takings.sql"));
 
@@ -31,7 +29,7 @@ pub(super) struct ShowTakings {
     pub business_date: String,
     /// The row has the food and drink of baskets. Its ids then belong to no show and no film.
     without_tickets: bool,
-    pub show_id: ShowId,
+    pub show_id: JournalId,
     movie_id: MovieId,
     title: String,
     hall_name: String,
@@ -60,18 +58,14 @@ pub(super) struct ShowTakings {
     params(("id" = CinemaId, Path), Period),
     responses((status = 200, description = "The takings",
                content((Takings = "application/json"), (String = "text/csv"))),
-              (status = 503, description = "`report-rebuilding`", body = ProblemDetails, content_type = "application/problem+json"))
+              (status = 503, description = "`report-rebuilding`"))
 )]
 pub(super) async fn takings(
-    State(app): State<App>,
-    authorized: Authorized,
-    Path(id): Path<CinemaId>,
+    report: ReportRequest,
     Query(period): Query<Period>,
 ) -> Result<Response, Problem> {
-    let age = Age::of(&app, id).await?;
-    let items =
-        daily::items(&app, &authorized, id, period, (TAKINGS, &[]), |day| Ok(ShowTakings::of(day))).await?;
-    Ok(age.mark(match period.format {
+    let items = report.items(period, (TAKINGS, &[]), |day| Ok(ShowTakings::of(day))).await?;
+    Ok(report.mark(match period.format {
         None | Some(Format::Json) => Json(Takings { items }).into_response(),
         format => respond(items, format, &period.file("takings"))?,
     }))
@@ -82,9 +76,9 @@ impl ShowTakings {
         let row = day.row;
         let [cash, card, terminal, paid, total] =
             ["cash", "card", "terminal", "paid", "total"].map(|column| row.get::<_, i64>(column));
-        let show_id = ShowId(row.get("show_id"));
+        let show_id = JournalId(row.get("show_id"));
         Self {
-            without_tickets: show_id.is_day(),
+            without_tickets: implied_goods(show_id, None) != Goods::Tickets,
             show_id,
             movie_id: MovieId(row.get("movie_id")),
             title: row.get("title"),
@@ -118,7 +112,7 @@ mod tests {
         let region = "eu".parse().unwrap();
         let item = ShowTakings {
             business_date: "2026-12-18".into(),
-            show_id: ShowId::new(&region),
+            show_id: common::ShowId::new(&region).into(),
             movie_id: MovieId::new(),
             title: "=1+1".into(),
             hall_name: "Hall 1, \"blue\"".into(),

@@ -68,6 +68,6 @@ pub(super) fn roles_in(
     };
     let roles: Vec<RoleGrant> =
         cashier.roles.iter().filter(applies).map(|grant| grant_in((company, cinema), &grant.role)).collect();
-    let place = Place::of_cinema(app.home_region(cinema.journal()).as_ref(), company, cinema);
+    let place = Place::of_cinema(app.home_region(cinema.records()).as_ref(), company, cinema);
     app.authority.grants_allow(&roles, &place, "payment", "cash").then_some(roles)
 }

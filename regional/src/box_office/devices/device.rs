@@ -78,7 +78,7 @@ async fn select(
     value: &(dyn ToSql + Sync),
 ) -> Result<Vec<(CinemaId, DeviceRecord)>, Problem> {
     let select = format!("SELECT cinema_id, device FROM devices WHERE {condition} ORDER BY id");
-    let rows = app.db().await?.query(&select, &[value]).await.map_err(db_failed)?;
+    let rows = app.query(&select, &[value]).await?;
     let stored = |row: &Row| Ok((CinemaId(row.get(0)), row.try_get::<_, Json<_>>(1).map_err(db_failed)?.0));
     rows.iter().map(stored).collect()
 }
@@ -101,6 +101,7 @@ pub(super) async fn with_secret(
 
 impl Record for DeviceRecord {
     const KIND: &'static str = "device";
+    const TABLE: &'static str = "devices";
 
     fn key(&self, _: &Owner) -> String {
         self.id.to_string()
@@ -109,23 +110,10 @@ impl Record for DeviceRecord {
     async fn write(&self, tables: &Tables<'_>) -> anyhow::Result<()> {
         let upsert = "INSERT INTO devices (id, cinema_id, device) VALUES ($1, $2, $3)
                       ON CONFLICT (id) DO UPDATE SET device = excluded.device";
-        let device = serde_json::to_value(self)?;
-        tables.db.execute(upsert, &[&self.id.0, &tables.owner.cinema()?.0, &device]).await?;
-        Ok(())
+        tables.execute(upsert, &[&self.id.0, &tables.owner.cinema()?.0, &serde_json::to_value(self)?]).await
     }
 
     async fn delete(tables: &Tables<'_>, key: &str) -> anyhow::Result<()> {
-        tables.db.execute("DELETE FROM devices WHERE id = $1", &[&key.parse::<DeviceId>()?.0]).await?;
-        Ok(())
-    }
-
-    async fn clear(tables: &Tables<'_>) -> anyhow::Result<()> {
-        tables.db.execute("DELETE FROM devices WHERE cinema_id = $1", &[&tables.owner.cinema()?.0]).await?;
-        Ok(())
-    }
-
-    /// Devices exist only in journals.
-    async fn existing(_: &App, _: &Owner) -> anyhow::Result<Vec<Self>> {
-        Ok(Vec::new())
+        tables.execute("DELETE FROM devices WHERE id = $1", &[&key.parse::<DeviceId>()?.0]).await
     }
 }

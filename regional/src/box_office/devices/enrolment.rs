@@ -4,7 +4,6 @@ use axum::extract::State;
 use common::authz::Authorized;
 use common::authz::device::Job;
 use common::http::{Json, Page, Path};
-use common::problem::ProblemDetails;
 use common::{CinemaId, CompanyId, DeviceId, Problem, clock, text};
 use data_encoding::BASE64URL_NOPAD;
 use http::StatusCode;
@@ -13,13 +12,14 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use utoipa::ToSchema;
 
+use super::company_of;
 use super::device::{self, DeviceRecord, DeviceStatus};
-use super::{audit_line, company_of};
 use crate::runtime::app::App;
-use crate::runtime::commands::RequestOrigin;
+use crate::runtime::audit::Line;
+use crate::runtime::commands::CallerContext;
 use crate::runtime::creators::{self, Creator};
 use crate::runtime::journals;
-use crate::runtime::records::{self, Change};
+use crate::runtime::records::{self, Change, audit_line};
 use crate::sales::gift_codes::Code;
 
 const MAX_DEVICES: usize = 100;
@@ -115,14 +115,13 @@ pub(super) async fn list(
     request_body = NewDevice,
     responses(
         (status = 201, description = "The device with its code", body = AddedDevice),
-        (status = 409, description = "`upgrade-not-finished`. `wrong-state`: the cinema has 100 devices",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`upgrade-not-finished`. `wrong-state`: the cinema has 100 devices"),
     )
 )]
 pub(super) async fn add(
     State(app): State<App>,
     authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(cinema): Path<CinemaId>,
     Json(NewDevice { name, job }): Json<NewDevice>,
 ) -> Result<(StatusCode, Json<AddedDevice>), Problem> {
@@ -152,7 +151,7 @@ pub(super) async fn add(
         enrolled_at: None,
         session: None,
     };
-    let line = audit_line(&app, cinema, (authorized.user(), &origin), "device.add", id.to_string())?;
+    let line = audit_line(&app, cinema, &caller, "device.add", id)?;
     let decide = || async {
         let mut others = device::of_cinema(&app, cinema).await?;
         others.retain(|other| other.id != id);
@@ -170,7 +169,7 @@ pub(super) async fn add(
         }
     };
     records::change(&app, cinema, decide).await?;
-    let creator = creators::of_one(&app, id.to_string(), authorized.user()).await;
+    let creator = creators::of_one(&app, id.to_string(), caller.by).await;
     Ok((StatusCode::CREATED, Json(AddedDevice { device: Device::of(new, creator, company), code })))
 }
 
@@ -184,12 +183,11 @@ pub(super) async fn add(
 )]
 pub(super) async fn revoke(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path((cinema, id)): Path<(CinemaId, DeviceId)>,
 ) -> Result<StatusCode, Problem> {
     company_of(&app, cinema).await?;
-    let line = audit_line(&app, cinema, (authorized.user(), &origin), "device.revoke", id.to_string())?;
+    let line = audit_line(&app, cinema, &caller, "device.revoke", id)?;
     let deletion = |found: DeviceRecord| {
         Change::default().delete::<DeviceRecord>(id.to_string()).audit(line.clone().before(audited(&found)))
     };
@@ -217,18 +215,18 @@ async fn waiting_for(app: &App, code: &str) -> Result<(CinemaId, DeviceRecord), 
     request_body = DeviceEnrolment,
     responses(
         (status = 200, description = "The device with its secret", body = EnrolledDevice),
-        (status = 404, description = "`unknown-enrolment-code`", body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 404, description = "`unknown-enrolment-code`"),
     )
 )]
 pub(super) async fn enrol(
     State(app): State<App>,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Json(body): Json<DeviceEnrolment>,
 ) -> Result<Json<EnrolledDevice>, Problem> {
     let code = Code::parse(&body.code).ok_or_else(unknown_code)?.reveal();
     let (cinema, found) = waiting_for(&app, &code).await?;
     let secret = BASE64URL_NOPAD.encode(&rand::random::<[u8; 32]>());
-    let line = audit_line(&app, cinema, (None, &origin), "device.enrol", found.id.to_string())?;
+    let line = Line { actor: None, ..audit_line(&app, cinema, &caller, "device.enrol", found.id)? };
     let decide = || async {
         let (_, waiting) = waiting_for(&app, &code).await?;
         let enrolled =

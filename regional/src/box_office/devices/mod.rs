@@ -15,19 +15,25 @@ mod sessions;
 mod tests;
 
 use common::authz::Permission;
-use common::routes;
-use common::{CinemaId, CompanyId, Problem, UserId};
-use utoipa_axum::router::OpenApiRouter;
+use common::{CinemaId, CompanyId, Problem};
 
 pub use self::access::Enrolled;
 use crate::runtime::app::App;
-use crate::runtime::audit::Line;
-use crate::runtime::commands::RequestOrigin;
-use crate::runtime::feature::Feature;
-use crate::runtime::records::{self, kind};
+use crate::runtime::feature::{Feature, router};
+use crate::runtime::records::kind;
 
 pub const FEATURE: Feature = Feature {
-    routes,
+    routes: router![
+        [enrolment::list, enrolment::add],
+        [enrolment::revoke],
+        [enrolment::enrol],
+        [pins::set],
+        [pins::list],
+        [pins::remove],
+        [sessions::list_cashiers],
+        [sessions::sign_in],
+        [sessions::sign_out]
+    ],
     permissions: PERMISSIONS,
     problems: problems::CODES,
     records: &[kind::<device::DeviceRecord>(), kind::<pin::PinRecord>()],
@@ -48,30 +54,6 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/cinemas/{id}/device/sign-out", Permission::Public),
 ];
 
-fn routes() -> OpenApiRouter<App> {
-    OpenApiRouter::new()
-        .routes(routes!(enrolment::list, enrolment::add))
-        .routes(routes!(enrolment::revoke))
-        .routes(routes!(enrolment::enrol))
-        .routes(routes!(pins::set))
-        .routes(routes!(pins::list))
-        .routes(routes!(pins::remove))
-        .routes(routes!(sessions::list_cashiers))
-        .routes(routes!(sessions::sign_in))
-        .routes(routes!(sessions::sign_out))
-}
-
 async fn company_of(app: &App, cinema: CinemaId) -> Result<CompanyId, Problem> {
     crate::catalogue::rights::company_of(app, cinema).await?.ok_or_else(|| Problem::not_found("cinema"))
-}
-
-fn audit_line(
-    app: &App,
-    cinema: CinemaId,
-    (actor, origin): (Option<UserId>, &RequestOrigin),
-    action: &'static str,
-    target: String,
-) -> Result<Line, Problem> {
-    let home = records::home_of(app, cinema.home_tag(), "cinema")?;
-    Ok(Line::new(&home, actor, origin.address_text(), action, target))
 }

@@ -104,7 +104,7 @@ pub(super) async fn of_cinema(
     let select =
         "SELECT pin FROM pins WHERE cinema_id = $1 AND user_id = coalesce($2, user_id) ORDER BY user_id";
     let only = only.map(|user| user.0);
-    let rows = app.db().await?.query(select, &[&cinema.0, &only]).await.map_err(db_failed)?;
+    let rows = app.query(select, &[&cinema.0, &only]).await?;
     rows.iter().map(|row| Ok(row.try_get::<_, Json<_>>(0).map_err(db_failed)?.0)).collect()
 }
 
@@ -114,6 +114,7 @@ pub(super) async fn get(app: &App, cinema: CinemaId, user: UserId) -> Result<Opt
 
 impl Record for PinRecord {
     const KIND: &'static str = "pin";
+    const TABLE: &'static str = "pins";
 
     fn key(&self, _: &Owner) -> String {
         self.user.to_string()
@@ -122,25 +123,12 @@ impl Record for PinRecord {
     async fn write(&self, tables: &Tables<'_>) -> anyhow::Result<()> {
         let upsert = "INSERT INTO pins (cinema_id, user_id, pin) VALUES ($1, $2, $3)
                       ON CONFLICT (cinema_id, user_id) DO UPDATE SET pin = excluded.pin";
-        let pin = serde_json::to_value(self)?;
-        tables.db.execute(upsert, &[&tables.owner.cinema()?.0, &self.user.0, &pin]).await?;
-        Ok(())
+        tables.execute(upsert, &[&tables.owner.cinema()?.0, &self.user.0, &serde_json::to_value(self)?]).await
     }
 
     async fn delete(tables: &Tables<'_>, key: &str) -> anyhow::Result<()> {
         let delete = "DELETE FROM pins WHERE cinema_id = $1 AND user_id = $2";
-        tables.db.execute(delete, &[&tables.owner.cinema()?.0, &key.parse::<UserId>()?.0]).await?;
-        Ok(())
-    }
-
-    async fn clear(tables: &Tables<'_>) -> anyhow::Result<()> {
-        tables.db.execute("DELETE FROM pins WHERE cinema_id = $1", &[&tables.owner.cinema()?.0]).await?;
-        Ok(())
-    }
-
-    /// PINs exist only in journals.
-    async fn existing(_: &App, _: &Owner) -> anyhow::Result<Vec<Self>> {
-        Ok(Vec::new())
+        tables.execute(delete, &[&tables.owner.cinema()?.0, &key.parse::<UserId>()?.0]).await
     }
 }
 

@@ -3,7 +3,6 @@
 use axum::extract::State;
 use common::authz::Authorized;
 use common::http::{Json, Page, Path};
-use common::problem::ProblemDetails;
 use common::{CinemaId, Problem, UserId, clock, text};
 use http::StatusCode;
 use jiff::Timestamp;
@@ -12,12 +11,12 @@ use utoipa::ToSchema;
 
 use super::device::{self, DeviceRecord};
 use super::pin::{self, PinRecord};
-use super::{access, audit_line, company_of};
+use super::{access, company_of};
 use crate::box_office::cashiers;
 use crate::runtime::app::App;
-use crate::runtime::commands::RequestOrigin;
+use crate::runtime::commands::CallerContext;
 use crate::runtime::journals;
-use crate::runtime::records::{self, Change};
+use crate::runtime::records::{self, Change, audit_line};
 
 const MAX_PINS: usize = 500;
 
@@ -100,14 +99,13 @@ async fn end_sessions(app: &App, cinema: CinemaId, user: UserId) -> Result<Chang
     request_body = NewPin,
     responses(
         (status = 204, description = "The PIN is in force"),
-        (status = 409, description = "`upgrade-not-finished`. `wrong-state`: the cinema has 500 PINs",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`upgrade-not-finished`. `wrong-state`: the cinema has 500 PINs"),
     )
 )]
 pub(super) async fn set(
     State(app): State<App>,
     authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(cinema): Path<CinemaId>,
     Json(body): Json<NewPin>,
 ) -> Result<StatusCode, Problem> {
@@ -122,7 +120,7 @@ pub(super) async fn set(
     }
     let mut new = PinRecord::new(user, &account.pin_key(&app)?, &body.pin, clock::now());
     new.known_end_ms = (app.view.version() >= pin::KNOWN_ENDS).then_some(account.pins_ended_at_ms);
-    let line = audit_line(&app, cinema, (Some(user), &origin), "pin.set", user.to_string())?;
+    let line = audit_line(&app, cinema, &caller, "pin.set", user)?;
     let decide = || async {
         if pin::of_cinema(&app, cinema, None).await?.iter().filter(|pin| pin.user != user).count() >= MAX_PINS
         {
@@ -166,14 +164,14 @@ pub(super) async fn list(
 pub(super) async fn remove(
     State(app): State<App>,
     authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path((cinema, user)): Path<(CinemaId, UserId)>,
 ) -> Result<StatusCode, Problem> {
     if in_person(&authorized)? != user && !authorized.may_here("cinema", "write") {
         return Err(Problem::forbidden());
     }
     company_of(&app, cinema).await?;
-    let line = audit_line(&app, cinema, (authorized.user(), &origin), "pin.remove", user.to_string())?;
+    let line = audit_line(&app, cinema, &caller, "pin.remove", user)?;
     let decide = || async {
         if pin::get(&app, cinema, user).await?.is_none() {
             return Ok((Change::default(), ()));

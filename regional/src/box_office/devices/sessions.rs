@@ -7,7 +7,6 @@ use axum::extract::State;
 use common::authz::authority::AUDIENCE;
 use common::authz::device::{DeviceClaims, Job, LIFETIME_SECS};
 use common::http::{Json, Page, Path};
-use common::problem::ProblemDetails;
 use common::{CinemaId, Problem, SessionId, UserId, clock};
 use http::StatusCode;
 use serde::{Deserialize, Serialize};
@@ -16,11 +15,12 @@ use utoipa::ToSchema;
 
 use super::device::{self, DeviceRecord, DeviceStatus, Session};
 use super::pins::{self, PinStatus};
-use super::{access, audit_line, company_of, pin};
+use super::{access, company_of, pin};
 use crate::box_office::cashiers;
 use crate::runtime::app::App;
-use crate::runtime::commands::RequestOrigin;
-use crate::runtime::records::{self, Change};
+use crate::runtime::audit::Line;
+use crate::runtime::commands::CallerContext;
+use crate::runtime::records::{self, Change, audit_line};
 use crate::sales::tickets::TicketKeys;
 
 #[derive(Deserialize, ToSchema)]
@@ -89,7 +89,7 @@ async fn enrolled(app: &App, cinema: CinemaId, secret: &str) -> Result<DeviceRec
     request_body = DeviceSecret,
     responses(
         (status = 200, description = "All of them, by name", body = Page<TillCashier>),
-        (status = 401, description = "`unknown-device`", body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 401, description = "`unknown-device`"),
     )
 )]
 pub(super) async fn list_cashiers(
@@ -117,15 +117,14 @@ pub(super) async fn list_cashiers(
     request_body = DeviceSignIn,
     responses(
         (status = 200, description = "The session", body = DeviceSession),
-        (status = 401, description = "`unknown-device`", body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 403, description = "`wrong-pin`. `forbidden`: the account has no valid PIN here, or may not take cash",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 429, description = "`too-many-attempts`", body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 401, description = "`unknown-device`"),
+        (status = 403, description = "`wrong-pin`. `forbidden`: the account has no valid PIN here, or may not take cash"),
+        (status = 429, description = "`too-many-attempts`"),
     )
 )]
 pub(super) async fn sign_in(
     State(app): State<App>,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(cinema): Path<CinemaId>,
     Json(body): Json<DeviceSignIn>,
 ) -> Result<Json<DeviceSession>, Problem> {
@@ -136,7 +135,7 @@ pub(super) async fn sign_in(
             return Err(Problem::invalid("pin", "a scanner sends neither `cashier` nor `pin`"));
         }
         (Job::Till, Some(cashier), Some(pin)) => {
-            open_session(&app, &origin, (cinema, &device), Session { id, cashier }, &pin).await?;
+            open_session(&app, &caller, (cinema, &device), Session { id, cashier }, &pin).await?;
             cashier
         }
         (Job::Till, ..) => return Err(Problem::invalid("pin", "a till must send `cashier` and `pin`")),
@@ -156,7 +155,7 @@ pub(super) async fn sign_in(
 
 async fn open_session(
     app: &App,
-    origin: &RequestOrigin,
+    caller: &CallerContext,
     (cinema, till): (CinemaId, &DeviceRecord),
     session: Session,
     entered: &str,
@@ -168,13 +167,17 @@ async fn open_session(
     let account = cashiers::get(app, user).await?;
     access::roles_in(app, (till.company, cinema), &account).ok_or_else(Problem::forbidden)?;
     let key = account.pin_key(app)?;
-    let signed_in = audit_line(app, cinema, (Some(user), origin), "device.sign_in", till.id.to_string())?;
-    let paused = audit_line(app, cinema, (None, origin), "pin.pause", user.to_string())?;
+    let signed_in = Line { actor: Some(user), ..audit_line(app, cinema, caller, "device.sign_in", till.id)? };
+    let paused = Line { actor: None, ..audit_line(app, cinema, caller, "pin.pause", user)? };
     let decide = || async {
         let till = device::get(app, cinema, till.id).await?.ok_or_else(unknown_device)?;
-        let before = pin::get(app, cinema, user).await?;
-        let before =
-            before.filter(|pin| !pin.has_ended(account.pins_ended_at_ms)).ok_or_else(Problem::forbidden)?;
+        let before = pin::get(app, cinema, user).await?.ok_or_else(Problem::forbidden)?;
+        if before.has_ended(account.pins_ended_at_ms) {
+            return Err(Problem {
+                detail: "this PIN has ended; choose a new one".into(),
+                ..Problem::forbidden()
+            });
+        }
         let (now, about) = (clock::now(), json!({ "device": till.name }));
         before.check_pause(now)?;
         let (after, response) = before.attempt(&key, entered, now);
@@ -198,7 +201,7 @@ async fn open_session(
     request_body = DeviceSignOut,
     responses(
         (status = 204, description = "The till no longer has this session"),
-        (status = 401, description = "`unknown-device`", body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 401, description = "`unknown-device`"),
     )
 )]
 pub(super) async fn sign_out(

@@ -108,7 +108,7 @@ async fn a_cinema_enrols_opens_sells_and_admits_while_global_is_away() {
     stage.global.withhold_cashiers();
     let (till, door) = (stage.device("Till", "till").await, stage.device("Door", "door").await);
     stage.run("DELETE FROM devices; DELETE FROM pins; UPDATE cashiers SET asked_at = '2000-01-01'").await;
-    journals::rewrite(stage.app(), stage.books.cinema.journal()).await.unwrap();
+    journals::rewrite(stage.app(), stage.books.cinema.records()).await.unwrap();
     assert!(cashiers::pass(stage.app()).await.is_err());
     assert_eq!(stage.as_device(&till, "cashiers", json!({})).await.column("name"), ["Ann", "Bob"]);
 

@@ -4,7 +4,6 @@ use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use common::authz::Authorized;
 use common::http::{Json, Page, Paging, Path, Query};
-use common::problem::ProblemDetails;
 use common::{CinemaId, Problem, ShowId};
 use domain::Refusal;
 use engine::leaders::LeaderError;
@@ -17,8 +16,9 @@ use super::request::{Scan, check, party_in, show_of};
 use super::view::{DoorTicket, Scanned};
 use crate::catalogue::cinemas;
 use crate::runtime::app::App;
-use crate::runtime::commands::{CallerContext, RequestOrigin, mark_replayed, with_show_headers};
+use crate::runtime::commands::{CallerContext, mark_replayed, require_show, with_show_headers};
 use crate::runtime::forward;
+use crate::sales::access::read_with_seats;
 use crate::sales::tickets::keys::SHORT_CODES;
 
 /// Scan a ticket
@@ -31,25 +31,21 @@ use crate::sales::tickets::keys::SHORT_CODES;
     responses(
         (status = 200, description = "The scan is recorded. After an `entry` the visitor may enter", body = Scanned,
          headers(("Idempotent-Replayed" = Option<bool>, description = "`true` for the repeated response to an earlier request with this nonce"))),
-        (status = 409, description = "`already-admitted` with `admitted_at`, `recorded_at`, `admitted_by` and `admitted_where`; `wrong-show`, `canceled`, `refunded`, `nonce-reused`, `wrong-state`",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 403, description = "`forbidden`: staff cannot undo the scan of their own tickets",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 422, description = "`not-a-ticket`, or a field is not valid",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`already-admitted` with `admitted_at`, `recorded_at`, `admitted_by` and `admitted_where`; `wrong-show`, `canceled`, `refunded`, `nonce-reused`, `wrong-state`"),
+        (status = 403, description = "`forbidden`: staff cannot undo the scan of their own tickets"),
+        (status = 422, description = "`not-a-ticket`, or a field is not valid"),
     )
 )]
 pub(super) async fn check_in(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(show): Path<ShowId>,
     Json(body): Json<Scan>,
 ) -> Result<Response, Problem> {
     check(&body)?;
     // First determines whether the show exists and belongs to this region, and only then looks at the ticket.
-    let handle = app.engine.leaders.get(show).await?;
-    let outcome = scan_for_show(&app, CallerContext::new(&authorized, origin, true), show, body).await;
+    let handle = app.engine.leaders.journal(show.into()).await?;
+    let outcome = scan_for_show(&app, caller, show, body).await;
     Ok(with_show_headers(&handle, respond(&app, outcome)))
 }
 
@@ -62,7 +58,10 @@ async fn scan_for_show(
     let scan = body.read(app.state())?;
     match show_of(&scan.party) {
         Some(other) if other != show => Err(wrong_show(other, "this ticket is for another show")),
-        _ => record(app, &caller, show, &scan).await?,
+        _ => {
+            require_show(app, show.into()).await?;
+            record(app, &caller, show, &scan).await?
+        }
     }
 }
 
@@ -76,25 +75,21 @@ async fn scan_for_show(
     responses(
         (status = 200, description = "The scan is recorded. After an `entry` the visitor may enter", body = Scanned,
          headers(("Idempotent-Replayed" = Option<bool>, description = "`true` for the repeated response to an earlier request with this nonce"))),
-        (status = 409, description = "`already-admitted` with `admitted_at`, `recorded_at`, `admitted_by` and `admitted_where`; `wrong-show`, `canceled`, `refunded`, `nonce-reused`, `wrong-state`, `upgrade-not-finished`",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 403, description = "`forbidden`: staff cannot undo the scan of their own tickets",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 422, description = "`not-a-ticket`, or a field is not valid",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`already-admitted` with `admitted_at`, `recorded_at`, `admitted_by` and `admitted_where`; `wrong-show`, `canceled`, `refunded`, `nonce-reused`, `wrong-state`, `upgrade-not-finished`"),
+        (status = 403, description = "`forbidden`: staff cannot undo the scan of their own tickets"),
+        (status = 422, description = "`not-a-ticket`, or a field is not valid"),
     )
 )]
 pub(super) async fn check_in_cinema(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(cinema): Path<CinemaId>,
     Json(body): Json<Scan>,
 ) -> Result<Response, Problem> {
     check(&body)?;
     cinemas::find(&app, cinema).await?;
     app.require_version(SHORT_CODES)?;
-    let outcome = scan_in_cinema(&app, CallerContext::new(&authorized, origin, true), cinema, body).await;
+    let outcome = scan_in_cinema(&app, caller, cinema, body).await;
     Ok(respond(&app, outcome))
 }
 
@@ -112,11 +107,11 @@ async fn scan_in_cinema(
     };
     shows.dedup();
     let mut first_refusal = None;
-    for show in shows.into_iter().filter(|show| show.is_show()) {
+    for show in shows {
         let problem = match forward::call(app, show, &call).await {
             Ok(Ok(recorded)) => return Ok(recorded),
             Ok(Err(refused)) => refused.into_problem(app.state()),
-            Err(LeaderError::NoShow) => continue,
+            Err(LeaderError::NoJournal) => continue,
             Err(LeaderError::Archived) => wrong_show(show, "this ticket's show is over"),
             Err(error) => error.into(),
         };
@@ -158,8 +153,9 @@ pub(super) async fn list(
     let (limit, after) = (paging.limit()?, paging.after()?.map(|id| id.parse()).transpose());
     let after = after.map_err(|_| Problem::invalid("cursor", "is not a cursor of this list"))?;
     let count = usize::try_from(limit + 1).map_err(Problem::internal)?;
-    let handle = app.show_handle(show, "show").await?;
-    let tickets = handle.read(|show| DoorTicket::list(show, after, count));
+    let handle = app.sales(show.into(), "show").await?;
+    let tickets = read_with_seats(&handle, |_, show| show.map(|show| DoorTicket::list(show, after, count)))
+        .unwrap_or_default();
     Ok(with_show_headers(&handle, Json(Page::of(tickets, limit, |ticket| ticket.id().to_string()))))
 }
 

@@ -7,7 +7,6 @@ use tokio_postgres::Row;
 use utoipa::ToSchema;
 
 use crate::runtime::app::App;
-use crate::runtime::outage::db_failed;
 
 #[derive(Debug, Serialize, ToSchema)]
 pub struct ScannedBooking {
@@ -34,14 +33,14 @@ SELECT r.show_id, r.own FROM shows s JOIN reservations r ON r.show_id = s.id
 /// Running and coming shows are first.
 pub async fn bookings(app: &App, cinema: CinemaId, party: &Party) -> Result<Vec<ScannedBooking>, Problem> {
     app.projection_queue.caught_up().await;
-    let db = app.db().await?;
+
     let rows = match party {
         Party::Booking(id) | Party::Reissued(id, _) => {
-            db.query(BY_ID, &[&cinema.0, &id.show().0, &id.own().as_slice()]).await
+            app.query(BY_ID, &[&cinema.0, &id.journal().0, &id.own().as_slice()]).await
         }
-        Party::Barcode(code) => db.query(BY_BARCODE, &[&cinema.0, &clock::now(), &code.as_str()]).await,
+        Party::Barcode(code) => app.query(BY_BARCODE, &[&cinema.0, &clock::now(), &code.as_str()]).await,
         Party::Tickets(ids) => match ids.first() {
-            Some(id) => db.query(BY_TICKET, &[&cinema.0, &id.show().0, &id.to_string()]).await,
+            Some(id) => app.query(BY_TICKET, &[&cinema.0, &id.journal().0, &id.to_string()]).await,
             None => Ok(Vec::new()),
         },
     };
@@ -49,5 +48,5 @@ pub async fn bookings(app: &App, cinema: CinemaId, party: &Party) -> Result<Vec<
         let show_id = ShowId(row.get("show_id"));
         Some(ScannedBooking { reservation_id: ReservationId::of(show_id, row.get("own"))?, show_id })
     };
-    Ok(rows.map_err(db_failed)?.iter().filter_map(booking).collect())
+    Ok(rows?.iter().filter_map(booking).collect())
 }

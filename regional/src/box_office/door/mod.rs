@@ -4,25 +4,27 @@
 
 mod http;
 mod lookup;
-mod problems;
 mod record;
 mod request;
 #[cfg(test)]
 mod tests;
 mod view;
 
+use common::ProblemCode;
 use common::authz::Permission;
-use common::routes;
-use utoipa_axum::router::OpenApiRouter;
 
-use crate::runtime::app::App;
-use crate::runtime::feature::Feature;
+use crate::runtime::feature::{Feature, router};
 use crate::runtime::forward::route;
 
 pub const FEATURE: Feature = Feature {
-    routes,
+    routes: router![[http::check_in], [http::list], [http::check_in_cinema], [http::look_up]],
     permissions: PERMISSIONS,
-    problems: problems::CODES,
+    problems: &[ProblemCode::new(
+        "wrong-show",
+        &[409],
+        "The ticket is valid for another show, or for one that does not admit now; `show_id` names it.",
+        "Send the customer to the right hall or time.",
+    )],
     calls: &[route::<record::ScanInCinema>()],
     ..Feature::NONE
 };
@@ -33,11 +35,3 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/cinemas/{id}/check-ins", Permission::Role("check_in", "create")),
     ("POST", "/v1/cinemas/{id}/ticket-lookup", Permission::Role("check_in", "create")),
 ];
-
-fn routes() -> OpenApiRouter<App> {
-    OpenApiRouter::new()
-        .routes(routes!(http::check_in))
-        .routes(routes!(http::list))
-        .routes(routes!(http::check_in_cinema))
-        .routes(routes!(http::look_up))
-}

@@ -29,8 +29,7 @@ pub async fn record(
     show: ShowId,
     scan: &GroupScan,
 ) -> Result<Result<Recorded, Problem>, LeaderError> {
-    let request = caller.request(scan.clone().into_command(), None, "", &());
-    let request = request.map_err(|problem| LeaderError::Broken(problem.detail))?;
+    let request = caller.unkeyed(scan.clone().into_command());
     let (handle, answer) = app.engine.leaders.execute(show, request).await?;
     let repeated = match answer {
         CommandResult::Done { repeated, .. } => repeated,
@@ -83,6 +82,7 @@ impl ScanInCinema {
 
 impl Call for ScanInCinema {
     const NAME: &'static str = "door.scan";
+    type Id = ShowId;
     type Reply = Result<Recorded, Refused>;
 
     async fn run(&self, app: &App, show: ShowId) -> Result<Self::Reply, LeaderError> {

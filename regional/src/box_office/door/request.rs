@@ -128,7 +128,7 @@ pub fn party_in(keys: &TicketKeys, scanned: &str) -> Option<Party> {
 /// `None` for a barcode, which names no show.
 pub fn show_of(party: &Party) -> Option<ShowId> {
     match party {
-        Party::Booking(id) | Party::Reissued(id, _) => Some(id.show()),
+        Party::Booking(id) | Party::Reissued(id, _) => Some(ShowId::unchecked(id.journal())),
         Party::Tickets(ids) => ids.first().map(TicketId::show),
         Party::Barcode(_) => None,
     }

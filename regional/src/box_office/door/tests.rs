@@ -144,8 +144,8 @@ async fn import(office: &BoxOffice, show: common::ShowId, barcode: &str, seats: 
     let (id, tickets) =
         (common::ReservationId::new(show, clock::now(), 1), seats.iter().map(ticket).collect());
     let sale = OldSale { id, reference: "OLD".into(), contact: None, details: None, tickets };
-    let command = domain::Command::ImportTickets { sales: [sale].into(), chance: 1 };
-    let request = domain::CommandRequest { command, by: None, key: None, trace: None, from: None };
+    let command = domain::ShowCommand::ImportTickets { sales: [sale].into(), chance: 1 };
+    let request = domain::CommandRequest::new(command);
     office.region.app.engine.leaders.execute(show, request).await.unwrap();
     id.to_string()
 }

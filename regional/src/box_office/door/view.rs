@@ -42,7 +42,7 @@ pub struct DoorTicket {
 
 impl DoorTicket {
     fn of(show: &Show, reservation: WithId<'_, Reservation>, ticket: WithId<'_, Ticket>) -> Self {
-        let terms = show.category_terms(&reservation, ticket.seat);
+        let terms = show.sales.category_terms(&reservation, ticket.seat);
         Self {
             id: ticket.id,
             reservation_id: reservation.id,
@@ -65,7 +65,8 @@ impl DoorTicket {
 
     /// At most `count` tickets that follow `after`, in the order of their reservations.
     pub fn list(show: &Show, after: Option<TicketId>, count: usize) -> Vec<Self> {
-        let mut all = show.reservations.values().flat_map(|of| of.tickets().map(move |ticket| (of, ticket)));
+        let mut all =
+            show.sales.reservations.values().flat_map(|of| of.tickets().map(move |ticket| (of, ticket)));
         if after.is_some_and(|after| !all.any(|(_, ticket)| ticket.id == after)) {
             return Vec::new();
         }
@@ -105,7 +106,7 @@ impl Scanned {
     /// `None` if the show has not recorded the scan.
     pub fn of(show: &Show, scan: &GroupScan) -> Option<Self> {
         let view =
-            |id| show.ticket(id).map(|(reservation, ticket)| DoorTicket::of(show, reservation, ticket));
+            |id| show.sales.ticket(id).map(|(reservation, ticket)| DoorTicket::of(show, reservation, ticket));
         let passed = show.scanned_with(&scan.nonce);
         let others = show.tickets_of(&scan.party).into_iter().filter(|ticket| !passed.contains(&ticket.id));
         let first = view(*passed.first()?)?;
@@ -123,7 +124,7 @@ impl Scanned {
             category_label: first.category_label,
             proof: first.proof,
             admitted_at: first.admitted_at,
-            recorded_at: show.admission(&show.ticket(first.id)?.1).map(|scan| scan.recorded_at.time()),
+            recorded_at: show.admission(&show.sales.ticket(first.id)?.1).map(|scan| scan.recorded_at.time()),
             show_id: show.id(),
             show: ShowBrief::of(show),
             tickets: passed.iter().copied().filter_map(view).collect(),

@@ -4,7 +4,6 @@ use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use common::authz::Authorized;
 use common::http::{Json, Path, RequiredIdempotencyKey};
-use common::problem::ProblemDetails;
 use common::{Amount, Currency, Money, Problem, ShiftId, UserId, text};
 use data_encoding::HEXLOWER;
 use http::StatusCode;
@@ -14,14 +13,14 @@ use serde_json::json;
 use utoipa::ToSchema;
 
 use super::drawer::{CashMovementKind, Drawer, Entry};
-use super::http::{audit_line, current, minor, now};
+use super::http::{current, minor, now};
 use super::model::Shift;
 use super::{lookup, totals};
 use crate::back_office::reports::catch_up;
 use crate::runtime::app::App;
-use crate::runtime::commands::{RequestOrigin, digest, mark_replayed};
+use crate::runtime::commands::{CallerContext, digest, mark_replayed};
 use crate::runtime::journals;
-use crate::runtime::records::{self, Change};
+use crate::runtime::records::{self, Change, audit_line};
 
 const MAX_MOVEMENTS: usize = 100;
 
@@ -84,20 +83,19 @@ impl NewCashMovement {
     request_body = NewCashMovement,
     responses(
         (status = 201, description = "The movement", body = CashMovement),
-        (status = 409, description = "`more-than-in-drawer`, `upgrade-not-finished`. `wrong-state`: the shift is closed, or has 100 movements",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`more-than-in-drawer`, `upgrade-not-finished`. `wrong-state`: the shift is closed, or has 100 movements"),
     )
 )]
 pub(super) async fn record(
     State(app): State<App>,
     authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(id): Path<ShiftId>,
     RequiredIdempotencyKey(key): RequiredIdempotencyKey,
     Json(body): Json<NewCashMovement>,
 ) -> Result<Response, Problem> {
     app.require_version(journals::VERSION)?;
-    let by = authorized.user().ok_or_else(Problem::forbidden)?;
+    let by = caller.by.ok_or_else(Problem::forbidden)?;
     let (cinema, shift) = lookup::find_for(&app, &authorized, id).await?;
     let checks_drawer = body.check_drawer;
     let new = body.checked(by, &key, shift.currency)?;
@@ -105,7 +103,7 @@ pub(super) async fn record(
         CashMovementKind::PutIn => "shift.put_in",
         CashMovementKind::TakenOut => "shift.take_out",
     };
-    let line = audit_line(&app, Some(by), &origin, action, id)?;
+    let line = audit_line(&app, cinema, &caller, action, id)?;
     // The sum can take seconds, so it stands outside the decision.
     let sales = match new.kind {
         CashMovementKind::TakenOut if shift.closing.is_none() => {

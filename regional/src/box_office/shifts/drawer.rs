@@ -48,7 +48,7 @@ impl Drawer {
     /// As the local table has it.
     pub async fn of(app: &App, shift: ShiftId) -> Result<Self, Problem> {
         let select = "SELECT drawer FROM drawers WHERE shift_id = $1";
-        match app.db().await?.query_opt(select, &[&shift.0]).await.map_err(db_failed)? {
+        match app.query_opt(select, &[&shift.0]).await? {
             Some(row) => Ok(row.try_get::<_, Json<Self>>(0).map_err(db_failed)?.0),
             None => Ok(Self { shift, entries: Vec::new(), totals: None, terminal_counted: None }),
         }
@@ -67,6 +67,7 @@ impl Drawer {
 
 impl Record for Drawer {
     const KIND: &'static str = "drawer";
+    const TABLE: &'static str = "drawers";
 
     fn key(&self, _: &Owner) -> String {
         self.shift.to_string()
@@ -75,18 +76,8 @@ impl Record for Drawer {
     async fn write(&self, tables: &Tables<'_>) -> anyhow::Result<()> {
         let upsert = "INSERT INTO drawers (shift_id, cinema_id, drawer) VALUES ($1, $2, $3)
                       ON CONFLICT (shift_id) DO UPDATE SET drawer = excluded.drawer";
-        let drawer = serde_json::to_value(self)?;
-        tables.db.execute(upsert, &[&self.shift.0, &tables.owner.cinema()?.0, &drawer]).await?;
-        Ok(())
-    }
-
-    async fn clear(tables: &Tables<'_>) -> anyhow::Result<()> {
-        tables.db.execute("DELETE FROM drawers WHERE cinema_id = $1", &[&tables.owner.cinema()?.0]).await?;
-        Ok(())
-    }
-
-    /// Drawers exist only in journals.
-    async fn existing(_: &App, _: &Owner) -> anyhow::Result<Vec<Self>> {
-        Ok(Vec::new())
+        tables
+            .execute(upsert, &[&self.shift.0, &tables.owner.cinema()?.0, &serde_json::to_value(self)?])
+            .await
     }
 }

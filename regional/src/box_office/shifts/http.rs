@@ -4,7 +4,6 @@ use axum::extract::State;
 use common::authz::Authorized;
 use common::http::{Json, Path};
 use common::money::MAX_AMOUNT;
-use common::problem::ProblemDetails;
 use common::{Amount, CinemaId, Currency, Problem, ShiftId, UserId, clock};
 use http::StatusCode;
 use jiff::Timestamp;
@@ -14,16 +13,18 @@ use utoipa::ToSchema;
 
 use super::drawer::Drawer;
 use super::model::Shift;
-use super::records::{CashMode, Closing, ShiftRecord};
+use super::records::{Closing, ShiftRecord};
 use super::totals::{self, Moved};
 use super::{lookup, till};
 use crate::back_office::reports::catch_up;
+use crate::catalogue::cinemas::till::CashMode;
 use crate::runtime::app::App;
 use crate::runtime::audit::Line;
-use crate::runtime::commands::RequestOrigin;
-use crate::runtime::journals;
-use crate::runtime::outage::db_failed;
-use crate::runtime::records::{self, Change};
+use crate::runtime::commands::CallerContext;
+use crate::runtime::records::{self, Change, audit_line};
+use crate::runtime::{journals, sagas};
+use crate::sales::business_day::BusinessDay;
+use crate::sales::till::cash_is_off;
 
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -69,20 +70,8 @@ async fn opening_time(app: &App, cinema: CinemaId, cashier: UserId) -> Result<Ti
     let select = "SELECT greatest($3, max(closed_at)) FROM shifts
                    WHERE cinema_id = $1 AND cashier = $2 AND closed_at > $3";
     let now = now()?;
-    let row = app.db().await?.query_one(select, &[&cinema.0, &cashier.0, &now]).await;
-    Ok(row.map_err(db_failed)?.get(0))
-}
-
-/// The line names the cinema's home region, wherever the change is made.
-pub(super) fn audit_line(
-    app: &App,
-    actor: Option<UserId>,
-    origin: &RequestOrigin,
-    action: &'static str,
-    id: ShiftId,
-) -> Result<Line, Problem> {
-    let home = records::home_of(app, id.home_tag(), "cinema")?;
-    Ok(Line::new(&home, actor, origin.address_text(), action, id.to_string()))
+    let row = app.query_one(select, &[&cinema.0, &cashier.0, &now]).await?;
+    Ok(row.get(0))
 }
 
 /// Stores the shift with its audit line.
@@ -105,25 +94,23 @@ pub(super) async fn current(app: &App, id: ShiftId) -> Result<ShiftRecord, Probl
     responses(
         (status = 200, description = "The caller already has this open shift with the same float", body = Shift),
         (status = 201, description = "The new shift", body = Shift),
-        (status = 409, description = "`cash-not-accepted`. `wrong-state`: the caller has an open shift with another float",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`cash-not-accepted`. `wrong-state`: the caller has an open shift with another float"),
     )
 )]
 pub(super) async fn open(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(cinema): Path<CinemaId>,
     Json(body): Json<NewShift>,
 ) -> Result<(StatusCode, Json<Shift>), Problem> {
-    let cashier = authorized.user().ok_or_else(Problem::forbidden)?;
+    let cashier = caller.by.ok_or_else(Problem::forbidden)?;
     let id = lookup::new_id(cinema);
-    let line = audit_line(&app, Some(cashier), &origin, "shift.open", id)?;
+    let line = audit_line(&app, cinema, &caller, "shift.open", id)?;
     let decide = || async {
         let till::Till { cash, currency, shift, .. } = till::get(&app, cinema, Some(cashier)).await?;
         let opening_float = minor("opening_float", body.opening_float, currency)?;
         match shift {
-            _ if cash == CashMode::Off => Err(till::cash_is_off()),
+            _ if cash == CashMode::Off => Err(cash_is_off()),
             Some(open) if open.opening_float.amount == opening_float => Ok((Change::default(), open)),
             Some(_) => Err(Problem::wrong_state("shift-open", "close your open shift first")),
             None => {
@@ -146,20 +133,18 @@ pub(super) async fn open(
     request_body = NewShift,
     responses(
         (status = 200, description = "The shift", body = Shift),
-        (status = 409, description = "`wrong-state`: the shift is closed",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`wrong-state`: the shift is closed"),
     )
 )]
 pub(super) async fn correct(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(id): Path<ShiftId>,
     Json(body): Json<NewShift>,
 ) -> Result<Json<Shift>, Problem> {
     let (cinema, found) = lookup::find(&app, id).await?;
     let opening_float = minor("opening_float", body.opening_float, found.currency)?;
-    let line = audit_line(&app, authorized.user(), &origin, "shift.correct", id)?;
+    let line = audit_line(&app, cinema, &caller, "shift.correct", id)?;
     let decide = || async {
         let record = current(&app, id).await?;
         let before = Shift::of(cinema, record);
@@ -184,19 +169,18 @@ pub(super) async fn correct(
     request_body = ShiftClosing,
     responses(
         (status = 200, description = "The closed shift", body = Shift),
-        (status = 409, description = "`wrong-state`: the shift was closed with another amount",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 503, description = "`report-rebuilding`, `basket-pending`", body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`wrong-state`: the shift was closed with another amount"),
+        (status = 503, description = "`report-rebuilding`, `basket-pending`"),
     )
 )]
 pub(super) async fn close(
     State(app): State<App>,
     authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(id): Path<ShiftId>,
     Json(body): Json<ShiftClosing>,
 ) -> Result<Json<Shift>, Problem> {
-    let by = authorized.user().ok_or_else(Problem::forbidden)?;
+    let by = caller.by.ok_or_else(Problem::forbidden)?;
     let (cinema, found) = lookup::find_for(&app, &authorized, id).await?;
     let terminal_counted =
         body.terminal_counted.map(|total| terminal_total(&app, total, found.currency)).transpose()?;
@@ -204,12 +188,13 @@ pub(super) async fn close(
     let mut shift = Shift::of(cinema, found);
     if found.closing.is_none() {
         // The cash of an interrupted basket may be in the drawer already.
-        app.hooks.settle_baskets(&app, cinema, found.cashier).await?;
+        let today = BusinessDay::today(&app, cinema).await?.id();
+        sagas::baskets::settle_of(&app, today, found.cashier).await?;
         // The sum can take seconds, so it stands outside the decision, which other changes of the cinema repeat.
         let at = now()?.max(found.opened_at);
         catch_up::for_closing(&app, cinema, &(found.opened_at..at)).await?;
         let Moved { totals, rounding } = totals::moved(&app, &shift, at).await?;
-        let line = audit_line(&app, Some(by), &origin, "shift.close", id)?;
+        let line = audit_line(&app, cinema, &caller, "shift.close", id)?;
         let keeps_drawer = records::are_replicated(&app);
         let decide = || async {
             let record = current(&app, id).await?;

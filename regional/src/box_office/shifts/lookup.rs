@@ -9,7 +9,6 @@ use uuid::Uuid;
 
 use super::records::ShiftRecord;
 use crate::runtime::app::App;
-use crate::runtime::outage::db_failed;
 use crate::runtime::records;
 
 /// The bytes of a shift's id from this one on are the cinema's. The time and 26 random bits stand before them.
@@ -26,13 +25,13 @@ pub(super) fn new_id(cinema: CinemaId) -> ShiftId {
 /// The shift as the local table has it.
 pub(super) async fn local(app: &App, id: ShiftId) -> Result<Option<ShiftRecord>, Problem> {
     let select = "SELECT * FROM shifts WHERE id = $1";
-    let row = app.db().await?.query_opt(select, &[&id.0]).await.map_err(db_failed)?;
+    let row = app.query_opt(select, &[&id.0]).await?;
     row.as_ref().map(ShiftRecord::stored).transpose()
 }
 
 async fn local_cinema(app: &App, id: ShiftId) -> Result<Option<CinemaId>, Problem> {
     let select = "SELECT cinema_id FROM shifts WHERE id = $1";
-    let row = app.db().await?.query_opt(select, &[&id.0]).await.map_err(db_failed)?;
+    let row = app.query_opt(select, &[&id.0]).await?;
     Ok(row.map(|row| CinemaId(row.get(0))))
 }
 
@@ -43,7 +42,7 @@ pub async fn cinema_of(app: &App, id: ShiftId) -> Result<Option<CinemaId>, Probl
     }
     let select = "SELECT id FROM cinemas WHERE substring(uuid_send(id) FROM 11) = $1";
     let shared = &id.0.as_bytes()[SHARED_FROM..];
-    let alike = app.db().await?.query(select, &[&shared]).await.map_err(db_failed)?;
+    let alike = app.query(select, &[&shared]).await?;
     for row in alike {
         records::catch_up(app, CinemaId(row.get(0))).await?;
     }

@@ -4,11 +4,9 @@
 //!
 //! Invariants: a cashier has at most one open shift in a cinema, and a closed shift never changes.
 
-mod cash;
 mod cash_movements;
 mod drawer;
 mod http;
-mod limits;
 mod lookup;
 mod model;
 mod problems;
@@ -22,20 +20,25 @@ mod totals;
 mod used_tickets;
 
 use common::authz::Permission;
-use common::routes;
-use utoipa_axum::router::OpenApiRouter;
 
-pub use self::cash::Cash;
-pub use self::limits::GiftCardLimit;
 pub use self::lookup::cinema_of;
-use self::records::{ShiftRecord, TillRecord};
-pub use self::till::{check_cash, check_command, is_paid_in_cash, set_up_till};
-use crate::runtime::app::App;
-use crate::runtime::feature::Feature;
+use self::records::ShiftRecord;
+use crate::catalogue::cinemas::till::TillRecord;
+use crate::runtime::feature::{Feature, router};
 use crate::runtime::records::kind;
+use crate::sales::till::limits;
 
 pub const FEATURE: Feature = Feature {
-    routes,
+    routes: router![
+        [till::read, till::change],
+        [http::open],
+        [statement::read, http::correct],
+        [cash_movements::record],
+        [http::close],
+        [report::shifts],
+        [report::unassigned_cash],
+        [used_tickets::report]
+    ],
     permissions: PERMISSIONS,
     problems: problems::CODES,
     records: &[
@@ -59,15 +62,3 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/cinemas/{id}/reports/unassigned-cash", Permission::Role("report", "read")),
     ("GET", "/v1/cinemas/{id}/reports/used-cancellations", Permission::Role("report", "read")),
 ];
-
-fn routes() -> OpenApiRouter<App> {
-    OpenApiRouter::new()
-        .routes(routes!(till::read, till::change))
-        .routes(routes!(http::open))
-        .routes(routes!(statement::read, http::correct))
-        .routes(routes!(cash_movements::record))
-        .routes(routes!(http::close))
-        .routes(routes!(report::shifts))
-        .routes(routes!(report::unassigned_cash))
-        .routes(routes!(used_tickets::report))
-}

@@ -1,59 +1,14 @@
-//! The records of a cinema's journal that state its cash setting and its shifts, and their tables.
+//! The records of a cinema's journal that state its shifts, and their table.
 
-use common::{CinemaId, Currency, Problem, ShiftId, UserId};
+use common::{Currency, Problem, ShiftId, UserId};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
-use serde_json::json;
 use tokio_postgres::Row;
 use tokio_postgres::types::ToSql;
-use utoipa::ToSchema;
 
 use crate::runtime::app::App;
 use crate::runtime::outage::db_failed;
 use crate::runtime::records::{Owner, Record, Tables};
-
-/// `on`: shifts are optional. `shifts`: cash needs an open shift. `off`: the cinema takes no cash.
-#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub(super) enum CashMode {
-    On,
-    Shifts,
-    Off,
-}
-
-/// A cinema without this record accepts cash without shifts.
-#[derive(Serialize, Deserialize)]
-pub(super) struct TillRecord {
-    pub cash: CashMode,
-}
-
-impl Record for TillRecord {
-    const KIND: &'static str = "till";
-
-    fn key(&self, owner: &Owner) -> String {
-        owner.cinema().as_ref().map(CinemaId::to_string).unwrap_or_default()
-    }
-
-    async fn write(&self, tables: &Tables<'_>) -> anyhow::Result<()> {
-        let upsert = "INSERT INTO tills (cinema_id, cash) VALUES ($1, $2)
-                      ON CONFLICT (cinema_id) DO UPDATE SET cash = excluded.cash";
-        let name = json!(self.cash);
-        tables.db.execute(upsert, &[&tables.owner.cinema()?.0, &name.as_str()]).await?;
-        Ok(())
-    }
-
-    async fn clear(tables: &Tables<'_>) -> anyhow::Result<()> {
-        tables.db.execute("DELETE FROM tills WHERE cinema_id = $1", &[&tables.owner.cinema()?.0]).await?;
-        Ok(())
-    }
-
-    async fn existing(app: &App, owner: &Owner) -> anyhow::Result<Vec<Self>> {
-        let (client, cinema) = (app.pool.get().await?, owner.cinema()?);
-        let rows = client.query("SELECT cash FROM tills WHERE cinema_id = $1", &[&cinema.0]).await?;
-        let stored = |row: &Row| Ok(Self { cash: serde_json::from_value(row.get::<_, &str>(0).into())? });
-        rows.iter().map(stored).collect()
-    }
-}
 
 /// Amounts are in minor units, and times in whole microseconds, as the table has them.
 #[derive(Clone, Copy, Serialize, Deserialize)]
@@ -107,6 +62,7 @@ VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)
 
 impl Record for ShiftRecord {
     const KIND: &'static str = "shift";
+    const TABLE: &'static str = "shifts";
 
     fn key(&self, _: &Owner) -> String {
         self.id.to_string()
@@ -127,13 +83,7 @@ impl Record for ShiftRecord {
             &closing.map(|closing| closing.counted),
             &closing.map_or(0, |closing| closing.rounding),
         ];
-        tables.db.execute(&tables.db.prepare_cached(WRITE_SHIFT).await?, &parameters).await?;
-        Ok(())
-    }
-
-    async fn clear(tables: &Tables<'_>) -> anyhow::Result<()> {
-        tables.db.execute("DELETE FROM shifts WHERE cinema_id = $1", &[&tables.owner.cinema()?.0]).await?;
-        Ok(())
+        tables.execute(WRITE_SHIFT, &parameters).await
     }
 
     async fn existing(app: &App, owner: &Owner) -> anyhow::Result<Vec<Self>> {

@@ -3,11 +3,8 @@
 use std::collections::HashMap;
 use std::ops::Range;
 
-use axum::extract::State;
 use axum::response::Response;
-use common::authz::Authorized;
-use common::http::{Page, Path, Query};
-use common::problem::ProblemDetails;
+use common::http::{Page, Query};
 use common::{CinemaId, Problem, UserId, clock};
 use futures::{StreamExt, TryStreamExt, stream};
 use jiff::Timestamp;
@@ -17,14 +14,13 @@ use utoipa::ToSchema;
 use super::model::Shift;
 use super::statement::ShiftStatement;
 use super::used_tickets::{self, UsedCancellation};
-use crate::back_office::reports::age::Age;
+use crate::back_office::reports::catch_up;
 use crate::back_office::reports::movements::{self, MoneyMovement, Selection};
 use crate::back_office::reports::output::{ReportRow, respond, respond_in_parts};
 use crate::back_office::reports::period::Period;
-use crate::back_office::reports::{catch_up, daily, scope};
+use crate::back_office::reports::request::ReportRequest;
 use crate::box_office::cashiers;
 use crate::runtime::app::App;
-use crate::runtime::outage::db_failed;
 
 #[derive(Serialize, ToSchema)]
 pub(super) struct ReportedShift {
@@ -48,8 +44,7 @@ impl ReportRow for ReportedShift {
 async fn overlapping(app: &App, cinema: CinemaId, span: &Range<Timestamp>) -> Result<Vec<Shift>, Problem> {
     let select = "SELECT * FROM shifts WHERE cinema_id = $1 AND (closed_at IS NULL OR closed_at >= $2) AND opened_at < $3
                    ORDER BY opened_at";
-    let rows =
-        app.db().await?.query(select, &[&cinema.0, &span.start, &span.end]).await.map_err(db_failed)?;
+    let rows = app.query(select, &[&cinema.0, &span.start, &span.end]).await?;
     rows.iter().map(Shift::stored).collect()
 }
 
@@ -60,45 +55,39 @@ async fn overlapping(app: &App, cinema: CinemaId, span: &Range<Timestamp>) -> Re
     get, path = "/v1/cinemas/{id}/reports/shifts", tag = "reports", operation_id = "report_shifts",
     params(("id" = CinemaId, Path), Period),
     responses((status = 200, description = "All rows", content((Page<ReportedShift> = "application/json"), (String = "text/csv"))),
-              (status = 503, description = "`report-rebuilding`", body = ProblemDetails, content_type = "application/problem+json"))
+              (status = 503, description = "`report-rebuilding`"))
 )]
-pub(super) async fn shifts(
-    State(app): State<App>,
-    authorized: Authorized,
-    Path(id): Path<CinemaId>,
-    Query(period): Query<Period>,
-) -> Result<Response, Problem> {
-    let age = Age::of(&app, id).await?;
+pub(super) async fn shifts(report: ReportRequest, Query(period): Query<Period>) -> Result<Response, Problem> {
     let mut items = Vec::new();
-    for cinema in scope::cinemas(&app, &authorized, id, period.company).await? {
+    for cinema in report.cinemas(period.company).await? {
         let span = period.span(&cinema.zone)?;
-        let mut found = overlapping(&app, cinema.id, &span).await?;
+        let mut found = overlapping(&report.app, cinema.id, &span).await?;
         found.retain(|shift| shift.closed_at.is_none() || span.contains(&shift.opened_at));
         // The managers need this report to close open shifts, so only closed ones wait for their movements.
         match found.iter().filter_map(|shift| shift.closed_at).max() {
             Some(end) => {
-                catch_up::for_report(&app, std::slice::from_ref(&cinema), &(span.start..end)).await?
+                catch_up::for_report(&report.app, std::slice::from_ref(&cinema), &(span.start..end)).await?
             }
-            None => app.projection_queue.caught_up().await,
+            None => report.app.projection_queue.caught_up().await,
         }
         let Some(first) = found.first().map(|shift| shift.opened_at) else { continue };
         let end =
             found.iter().map(|shift| shift.closed_at.unwrap_or_else(clock::now)).fold(first, Timestamp::max);
-        let used = used_tickets::read(&app, &cinema, &(first..end)).await?;
+        let used = used_tickets::read(&report.app, &cinema, &(first..end)).await?;
         let users: Vec<UserId> = found.iter().map(|shift| shift.cashier).collect();
-        let names = cashiers::names(&app, &users).await?;
+        let names = cashiers::names(&report.app, &users).await?;
         for shift in found {
             let name = names.get(&shift.cashier).cloned();
             let own = used.iter().filter(|used| used.cashier == shift.cashier && shift.is_open_at(used.at));
             let used_cancellations: Vec<UsedCancellation> = own.cloned().collect();
             items.push(ReportedShift {
-                statement: ShiftStatement::of(&app, &cinema, shift, name).await?,
+                statement: ShiftStatement::of(&report.app, &cinema, shift, name).await?,
                 used_tickets_canceled: used_cancellations.iter().map(|used| used.tickets).sum(),
                 used_cancellations,
             });
         }
     }
-    Ok(age.mark(respond(items, period.format, &period.file("shifts"))?))
+    Ok(report.mark(respond(items, period.format, &period.file("shifts"))?))
 }
 
 /// Report cash outside shifts
@@ -108,29 +97,28 @@ pub(super) async fn shifts(
     get, path = "/v1/cinemas/{id}/reports/unassigned-cash", tag = "reports", operation_id = "report_unassigned_cash",
     params(("id" = CinemaId, Path), Period),
     responses((status = 200, description = "All rows", content((Page<MoneyMovement> = "application/json"), (String = "text/csv"))),
-              (status = 503, description = "`report-rebuilding`", body = ProblemDetails, content_type = "application/problem+json"))
+              (status = 503, description = "`report-rebuilding`"))
 )]
 pub(super) async fn unassigned_cash(
-    State(app): State<App>,
-    authorized: Authorized,
-    Path(id): Path<CinemaId>,
+    report: ReportRequest,
     Query(period): Query<Period>,
 ) -> Result<Response, Problem> {
-    let age = Age::of(&app, id).await?;
     let mut lists = Vec::new();
-    for cinema in daily::complete_cinemas(&app, &authorized, id, period).await? {
+    for cinema in report.complete_cinemas(period).await? {
         let span = period.span(&cinema.zone)?;
         let mut shifts: HashMap<UserId, Vec<Shift>> = HashMap::new();
-        for shift in overlapping(&app, cinema.id, &span).await? {
+        for shift in overlapping(&report.app, cinema.id, &span).await? {
             shifts.entry(shift.cashier).or_default().push(shift);
         }
-        lists.push(movements::parts(app.clone(), cinema, span, Selection::Cash).map_ok(move |mut part| {
-            part.retain(|moved| !is_assigned(&shifts, moved));
-            part
-        }));
+        lists.push(movements::parts(report.app.clone(), cinema, span, Selection::Cash).map_ok(
+            move |mut part| {
+                part.retain(|moved| !is_assigned(&shifts, moved));
+                part
+            },
+        ));
     }
     let parts = stream::iter(lists).flatten().boxed();
-    Ok(age.mark(respond_in_parts(parts, period.format, &period.file("unassigned-cash")).await?))
+    Ok(report.mark(respond_in_parts(parts, period.format, &period.file("unassigned-cash")).await?))
 }
 
 /// The shifts of a cashier follow each other, so only the last that was opened before the movement can contain it.

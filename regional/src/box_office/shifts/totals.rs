@@ -1,12 +1,14 @@
 //! Sums the money that a cashier moved during a shift, in cash and on the card terminal.
 
-use common::{Problem, ShowId};
+use common::{JournalId, Problem};
+use domain::Goods;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use tokio_postgres::Row;
 use tokio_postgres::types::ToSql;
 
 use super::model::Shift;
+use crate::legacy::days::implied_goods;
 use crate::runtime::app::App;
 use crate::runtime::outage::db_failed;
 
@@ -61,7 +63,7 @@ impl Totals {
         }
         if kind == "gift_card_sale" {
             self.gift_card_sales += amount;
-        } else if ShowId(row.get("show_id")).is_day() {
+        } else if implied_goods(JournalId(row.get("show_id")), None) != Goods::Tickets {
             self.sales_without_tickets += amount;
         }
         self.cancellations = row.get("cancellations");

@@ -2,25 +2,21 @@
 
 use std::ops::Range;
 
-use axum::extract::State;
 use axum::response::Response;
-use common::authz::Authorized;
-use common::http::{Page, Path, Query};
-use common::problem::ProblemDetails;
-use common::{CinemaId, Money, Problem, ReservationId, ShowId, UserId};
+use common::http::{Page, Query};
+use common::{CinemaId, JournalId, Money, Problem, ReservationId, UserId};
 use jiff::Timestamp;
 use serde::Serialize;
 use tokio_postgres::Row;
 use utoipa::ToSchema;
 
-use crate::back_office::reports::age::Age;
-use crate::back_office::reports::daily;
 use crate::back_office::reports::output::{ReportRow, respond};
 use crate::back_office::reports::period::Period;
+use crate::back_office::reports::request::ReportRequest;
 use crate::back_office::reports::scope::ReportedCinema;
 use crate::catalogue::shows::view::local_text;
 use crate::runtime::app::App;
-use crate::runtime::outage::db_failed;
+use crate::runtime::sql;
 
 /// A cancellation, exchange or refund of tickets that had been scanned, even if the scan was undone.
 #[derive(Clone, Serialize, ToSchema)]
@@ -55,10 +51,9 @@ pub(super) async fn read(
     cinema: &ReportedCinema,
     span: &Range<Timestamp>,
 ) -> Result<Vec<UsedCancellation>, Problem> {
-    let rows =
-        app.db().await?.query(IN_SPAN, &[&cinema.id.0, &span.start, &span.end]).await.map_err(db_failed)?;
+    let rows = app.query(IN_SPAN, &[&cinema.id.0, &span.start, &span.end]).await?;
     let stored = |row: &Row| {
-        let reservation = ReservationId::of(ShowId(row.get("show_id")), row.get("own"));
+        let reservation = ReservationId::of(JournalId(row.get("show_id")), row.get("own"));
         Ok(UsedCancellation {
             cinema_name: cinema.name.clone(),
             at: row.get("at"),
@@ -68,10 +63,7 @@ pub(super) async fn read(
             reference: row.get("reference"),
             tickets: row.get("tickets"),
             seats: row.get("seats"),
-            refunded: Money::new(
-                row.get("refunded"),
-                row.get::<_, &str>("currency").parse().map_err(db_failed)?,
-            ),
+            refunded: sql::money(row, "refunded")?,
         })
     };
     rows.iter().map(stored).collect()
@@ -84,19 +76,13 @@ pub(super) async fn read(
     get, path = "/v1/cinemas/{id}/reports/used-cancellations", tag = "reports", operation_id = "report_used_cancellations",
     params(("id" = CinemaId, Path), Period),
     responses((status = 200, description = "All rows", content((Page<UsedCancellation> = "application/json"), (String = "text/csv"))),
-              (status = 503, description = "`report-rebuilding`", body = ProblemDetails, content_type = "application/problem+json"))
+              (status = 503, description = "`report-rebuilding`"))
 )]
-pub(super) async fn report(
-    State(app): State<App>,
-    authorized: Authorized,
-    Path(id): Path<CinemaId>,
-    Query(period): Query<Period>,
-) -> Result<Response, Problem> {
-    let age = Age::of(&app, id).await?;
+pub(super) async fn report(report: ReportRequest, Query(period): Query<Period>) -> Result<Response, Problem> {
     let mut items = Vec::new();
-    for cinema in daily::complete_cinemas(&app, &authorized, id, period).await? {
+    for cinema in report.complete_cinemas(period).await? {
         let span = period.span(&cinema.zone)?;
-        items.extend(read(&app, &cinema, &span).await?);
+        items.extend(read(&report.app, &cinema, &span).await?);
     }
-    Ok(age.mark(respond(items, period.format, &period.file("used-cancellations"))?))
+    Ok(report.mark(respond(items, period.format, &period.file("used-cancellations"))?))
 }

@@ -6,26 +6,24 @@ mod store;
 
 use common::authz::Permission;
 use common::brand::Brand;
-use common::routes;
 use common::{CinemaId, Problem};
-use utoipa_axum::router::OpenApiRouter;
 
 pub use self::store::{logo, put};
 use crate::catalogue::cinemas;
 use crate::runtime::app::App;
-use crate::runtime::feature::Feature;
+use crate::runtime::feature::{Feature, router};
 
-pub const FEATURE: Feature = Feature { routes, permissions: PERMISSIONS, ..Feature::NONE };
+pub const FEATURE: Feature = Feature {
+    routes: router![[http::list], [http::read], [http::logo]],
+    permissions: PERMISSIONS,
+    ..Feature::NONE
+};
 
 const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/brands", Permission::Public),
     ("GET", "/v1/brands/{id}", Permission::Public),
     ("GET", "/v1/brands/{id}/logos/{digest}", Permission::Public),
 ];
-
-fn routes() -> OpenApiRouter<App> {
-    OpenApiRouter::new().routes(routes!(http::list)).routes(routes!(http::read)).routes(routes!(http::logo))
-}
 
 /// `None` if the cinema's company has not set up its shop.
 pub async fn of_cinema(app: &App, cinema: CinemaId) -> Result<Option<Brand>, Problem> {

@@ -8,7 +8,6 @@ use tokio_postgres::types::Json;
 use tokio_postgres::{Error, Row};
 
 use crate::runtime::app::App;
-use crate::runtime::outage::db_failed;
 
 /// A brand with its legal texts. They are plain text: an empty line ends a paragraph, and a line that begins with `# ` is
 /// a heading.
@@ -37,34 +36,25 @@ pub async fn put(transaction: &Transaction<'_>, shop: &Shop, position: i64) -> R
     Ok(())
 }
 
-async fn select(app: &App, sql: &str, company: CompanyId) -> Result<Option<Row>, Problem> {
-    let client = app.db().await?;
-    let statement = client.prepare_cached(sql).await.map_err(db_failed)?;
-    client.query_opt(&statement, &[&company.0]).await.map_err(db_failed)
-}
-
 fn brand_in(row: &Row) -> Option<Brand> {
     row.get::<_, Option<Json<Brand>>>("brand").map(|json| json.0)
 }
 
 pub async fn brand(app: &App, company: CompanyId) -> Result<Option<Brand>, Problem> {
-    Ok(select(app, "SELECT brand FROM brands WHERE company_id = $1", company)
-        .await?
-        .as_ref()
-        .and_then(brand_in))
+    let rows = app.query_cached("SELECT brand FROM brands WHERE company_id = $1", &[&company.0]).await?;
+    Ok(rows.first().and_then(brand_in))
 }
 
 /// A PNG file.
 pub async fn logo(app: &App, company: CompanyId) -> Result<Option<Vec<u8>>, Problem> {
-    Ok(select(app, "SELECT logo FROM brands WHERE company_id = $1", company)
-        .await?
-        .and_then(|row| row.get(0)))
+    let rows = app.query_cached("SELECT logo FROM brands WHERE company_id = $1", &[&company.0]).await?;
+    Ok(rows.first().and_then(|row| row.get(0)))
 }
 
 /// `None` for an unknown company.
 pub async fn with_texts(app: &App, company: CompanyId) -> Result<Option<BrandWithTexts>, Problem> {
     let sql = "SELECT brand, terms, privacy, imprint FROM companies LEFT JOIN brands ON company_id = id WHERE id = $1";
-    Ok(select(app, sql, company).await?.map(|row| BrandWithTexts {
+    Ok(app.query_cached(sql, &[&company.0]).await?.pop().map(|row| BrandWithTexts {
         brand: brand_in(&row).unwrap_or_else(|| Brand::plain(company)),
         terms: row.get("terms"),
         privacy: row.get("privacy"),
@@ -74,6 +64,6 @@ pub async fn with_texts(app: &App, company: CompanyId) -> Result<Option<BrandWit
 
 /// The one that changed last comes first.
 pub async fn all(app: &App) -> Result<Vec<Brand>, Problem> {
-    let rows = app.db().await?.query("SELECT brand FROM brands ORDER BY position DESC", &[]).await;
-    Ok(rows.map_err(db_failed)?.iter().filter_map(brand_in).collect())
+    let rows = app.query("SELECT brand FROM brands ORDER BY position DESC", &[]).await?;
+    Ok(rows.iter().filter_map(brand_in).collect())
 }

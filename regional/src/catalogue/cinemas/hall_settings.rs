@@ -4,7 +4,8 @@
 
 use serde::{Deserialize, Serialize};
 use tokio_postgres::Row;
-use tokio_postgres::types::Json;
+
+use crate::runtime::sql;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]
 pub struct HallSettings {
@@ -37,10 +38,7 @@ impl Default for HallSettings {
 impl HallSettings {
     /// Reads the column `settings` of a join with `hall_settings`.
     pub fn of_row(row: &Row) -> Result<Self, tokio_postgres::Error> {
-        Ok(row
-            .try_get::<_, Option<Json<Self>>>("settings")?
-            .map(|Json(settings)| settings)
-            .unwrap_or_default())
+        sql::json_or_default(row, "settings")
     }
 
     /// `None` for the defaults, so that release 2 can have the same hall.

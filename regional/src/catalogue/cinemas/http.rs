@@ -4,18 +4,17 @@ use axum::extract::State;
 use axum::response::Response;
 use common::authz::{Authorized, Place};
 use common::http::{Conditions, Json, Page, Paging, Path, Query, with_etag};
-use common::problem::ProblemDetails;
 use common::{CinemaId, CompanyId, Problem, text};
 use http::{HeaderMap, HeaderValue, StatusCode, header};
 use serde_json::json;
 
 use super::model::{Cinema, CinemaDetails, CinemaPatch, ListedCinema, NewCinema, parse_point};
 use super::record::CinemaRecord;
-use super::{OnMove, SetUp, company_of, filter_of, find, store};
+use super::till::set_up_till;
+use super::{OnMove, company_of, filter_of, find, store};
 use crate::catalogue::{companies, movies};
 use crate::runtime::app::App;
-use crate::runtime::audit::Line;
-use crate::runtime::commands::RequestOrigin;
+use crate::runtime::commands::CallerContext;
 use crate::runtime::journals;
 use crate::runtime::outage::db_failed;
 use crate::runtime::records::{self, Change, NewId};
@@ -108,20 +107,19 @@ fn place<K>(cursor: &str, mark: char, key: impl Fn(&str) -> Option<K>) -> Option
     responses(
         (status = 201, description = "The new cinema", body = CinemaDetails,
          headers(("ETag" = String), ("Location" = String, description = "The path of the new cinema"))),
-        (status = 409, description = "`upgrade-not-finished`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`upgrade-not-finished`"),
     )
 )]
 pub async fn create(
     State(app): State<App>,
     authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     headers: HeaderMap,
     new: Result<Json<NewCinema>, Problem>,
 ) -> Result<Response, Problem> {
     let only_company = only_company(&app, &authorized)?;
     let Json(new) = new?;
-    let new_id = NewId::of(authorized.user(), &headers, &format!("{new:?}"), CinemaId::new(app.region()).0);
+    let new_id = NewId::of(caller.by, &headers, &format!("{new:?}"), CinemaId::new(app.region()).0);
     let id = CinemaId(new_id.claim_cinema(&app).await?);
     let of_account = app.config.payments.company_of(id);
     let company = new.company_id.or(only_company).unwrap_or(of_account);
@@ -131,12 +129,10 @@ pub async fn create(
     if company != of_account {
         require_company(&app, company).await?;
     }
-    let line =
-        Line::new(app.region(), authorized.user(), origin.address_text(), "cinema.create", id.to_string());
+    let line = caller.line(app.region(), "cinema.create", id);
     let first = Change::default().put(CinemaRecord::of(&app, &cinema)).audit(line.after(audited(&cinema)));
     if company_of(&app, id).await?.is_none() {
-        let stored =
-            records::create(&app, id, (app.state::<SetUp>().0)(&app, &cinema.time_zone, first)).await;
+        let stored = records::create(&app, id, set_up_till(&app, &cinema.time_zone, first)).await;
         // Another attempt of the same request may have been faster.
         if stored.is_err() && !matches!(company_of(&app, id).await, Ok(Some(_))) {
             stored?;
@@ -193,8 +189,7 @@ pub fn created_at(path: String, mut response: Response) -> Response {
     responses(
         (status = 200, description = "The cinema", body = CinemaDetails, headers(("ETag" = String))),
         (status = 304, description = "The caller's copy is current"),
-        (status = 421, description = "`not-owner`: the cinema's home region did not respond",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 421, description = "`not-owner`: the cinema's home region did not respond"),
     )
 )]
 pub async fn read(
@@ -225,18 +220,15 @@ pub async fn read(
     request_body = CinemaPatch,
     responses(
         (status = 200, description = "The changed cinema", body = CinemaDetails, headers(("ETag" = String))),
-        (status = 409, description = "`upgrade-not-finished`",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 412, description = "`precondition-failed`: the cinema has changed since the copy with this `ETag`",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 421, description = "`not-owner`: the cinema's home region did not respond",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`upgrade-not-finished`"),
+        (status = 412, description = "`precondition-failed`: the cinema has changed since the copy with this `ETag`"),
+        (status = 421, description = "`not-owner`: the cinema's home region did not respond"),
     )
 )]
 pub async fn change(
     State(app): State<App>,
     authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     conditions: Conditions,
     Path(id): Path<CinemaId>,
     Json(patch): Json<CinemaPatch>,
@@ -264,8 +256,7 @@ pub async fn change(
         }
         if after != before {
             after.version += 1;
-            let (user, address) = (authorized.user(), origin.address_text());
-            let line = Line::new(&before.region, user, address, "cinema.update", id.to_string());
+            let line = caller.line(&before.region, "cinema.update", id);
             let line = line.before(audited(&before)).after(audited(&after));
             change = change.put(CinemaRecord::of(&app, &after)).audit(line);
         }

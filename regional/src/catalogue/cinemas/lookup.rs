@@ -20,25 +20,17 @@ pub async fn find(app: &App, id: CinemaId) -> Result<Cinema, Problem> {
 
 /// `None` if the cinema does not exist, or only its home region has it.
 pub async fn company_of(app: &App, id: CinemaId) -> Result<Option<CompanyId>, Problem> {
-    records::find(app, id, || local_company(app, id)).await
-}
-
-async fn local_company(app: &App, id: CinemaId) -> Result<Option<CompanyId>, Problem> {
     let select =
         "SELECT id, company_id FROM cinemas LEFT JOIN cinema_companies ON cinema_id = id WHERE id = $1";
-    let client = app.db().await?;
-    let statement = client.prepare_cached(select).await.map_err(db_failed)?;
-    let row = client.query_opt(&statement, &[&id.0]).await.map_err(db_failed)?;
-    Ok(row.map(|row| store::company(app, &row)))
+    let local = || async { Ok(app.query_cached(select, &[&id.0]).await?.pop()) };
+    Ok(records::find(app, id, local).await?.map(|row| store::company(app, &row)))
 }
 
 /// The company's cinemas, sorted by id.
 pub async fn of_company(app: &App, company: CompanyId) -> Result<Vec<CinemaId>, Problem> {
     let select = "SELECT id, company_id FROM cinemas LEFT JOIN cinema_companies ON cinema_id = id
                    WHERE coalesce(company_id, $1) = $1 ORDER BY id";
-    let client = app.db().await?;
-    let statement = client.prepare_cached(select).await.map_err(db_failed)?;
-    let rows = client.query(&statement, &[&company.0]).await.map_err(db_failed)?;
+    let rows = app.query_cached(select, &[&company.0]).await?;
     let own = rows.iter().filter(|row| store::company(app, row) == company);
     Ok(own.map(|row| CinemaId(row.get("id"))).collect())
 }
@@ -54,7 +46,7 @@ pub async fn by_company(app: &App) -> Result<BTreeMap<CompanyId, Vec<CinemaId>>,
     let select =
         "SELECT id, company_id FROM cinemas LEFT JOIN cinema_companies ON cinema_id = id ORDER BY id";
     let mut cinemas = BTreeMap::<_, Vec<_>>::new();
-    for row in app.db().await?.query(select, &[]).await.map_err(db_failed)? {
+    for row in app.query(select, &[]).await? {
         cinemas.entry(store::company(app, &row)).or_default().push(CinemaId(row.get("id")));
     }
     Ok(cinemas)

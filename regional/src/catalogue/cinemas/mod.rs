@@ -10,26 +10,27 @@ mod record;
 mod store;
 #[cfg(test)]
 mod tests;
+pub(crate) mod till;
 
+use common::Problem;
 use common::authz::Permission;
-use common::{Problem, routes};
 use futures::future::BoxFuture;
-use utoipa_axum::router::OpenApiRouter;
 
 pub use self::hall_settings::HallSettings;
 pub use self::http::created_at;
 pub use self::lookup::{by_company, company_of, filter_of, find, of_company};
 pub use self::profile::{Profile, ShowDefaults};
-pub use self::store::{profile_of, update_search_keys};
+pub use self::store::{get, update_search_keys};
 use crate::runtime::app::App;
-use crate::runtime::feature::Feature;
+use crate::runtime::feature::{Feature, router};
 use crate::runtime::records::{Change, kind};
 
-pub const FEATURE: Feature =
-    Feature { routes, permissions: PERMISSIONS, records: &[kind::<record::CinemaRecord>()], ..Feature::NONE };
-
-/// Adds the records with which later features begin a cinema in this time zone.
-pub struct SetUp(pub fn(&App, &str, Change) -> Change);
+pub const FEATURE: Feature = Feature {
+    routes: router![[http::list, http::create], [http::read, http::change]],
+    permissions: PERMISSIONS,
+    records: &[kind::<record::CinemaRecord>()],
+    ..Feature::NONE
+};
 
 /// Adds the records with which later features follow a cinema's move to another company.
 pub type OnMove = for<'a> fn(&'a App, &'a model::Cinema, Change) -> BoxFuture<'a, Result<Change, Problem>>;
@@ -40,7 +41,3 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/cinemas/{id}", Permission::Public),
     ("PATCH", "/v1/cinemas/{id}", Permission::Role("cinema", "write")),
 ];
-
-fn routes() -> OpenApiRouter<App> {
-    OpenApiRouter::new().routes(routes!(http::list, http::create)).routes(routes!(http::read, http::change))
-}

@@ -58,10 +58,7 @@ INSERT INTO cinema_companies (cinema_id, company_id) SELECT $1, $11::uuid WHERE 
 
 impl Record for CinemaRecord {
     const KIND: &'static str = "cinema";
-
-    fn key(&self, owner: &Owner) -> String {
-        owner.cinema().map(|id| id.to_string()).unwrap_or_default()
-    }
+    const TABLE: &'static str = "cinemas";
 
     async fn write(&self, tables: &Tables<'_>) -> anyhow::Result<()> {
         let (latitude, longitude): (f64, f64) = (self.latitude.parse()?, self.longitude.parse()?);
@@ -80,8 +77,7 @@ impl Record for CinemaRecord {
             &self.company_id.map(|company| company.0),
             &self.profile.as_ref().map(Json),
         ];
-        tables.db.execute(&tables.db.prepare_cached(WRITE).await?, &parameters).await?;
-        Ok(())
+        tables.execute(WRITE, &parameters).await
     }
 
     /// The row stays, because the journal's first record replaces it.

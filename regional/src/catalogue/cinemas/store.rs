@@ -3,13 +3,14 @@
 use common::text::{containing, fold};
 use common::{CinemaId, CompanyId, HallId, RegionName};
 use deadpool_postgres::GenericClient;
-use tokio_postgres::types::{Json, ToSql};
+use tokio_postgres::types::ToSql;
 use tokio_postgres::{Error, Row};
 use uuid::Uuid;
 
+use super::HallSettings;
 use super::model::{Cinema, HallSummary};
-use super::{HallSettings, Profile};
 use crate::runtime::app::App;
+use crate::runtime::sql;
 
 const CINEMAS: &str = "cinemas LEFT JOIN cinema_companies ON cinema_id = id";
 
@@ -24,11 +25,6 @@ const COLUMNS: &str =
     "id, name, name_key, address, latitude, longitude, time_zone, currency, company_id, version,
                        (SELECT profile FROM cinema_profiles p WHERE p.cinema_id = id) AS profile";
 
-/// Reads the column `profile` of a join with `cinema_profiles`.
-pub fn profile_of(row: &Row) -> Result<Profile, Error> {
-    Ok(row.try_get::<_, Option<Json<Profile>>>("profile")?.map(|Json(profile)| profile).unwrap_or_default())
-}
-
 fn cinema(app: &App, row: &Row, region: &RegionName) -> Result<Cinema, anyhow::Error> {
     Ok(Cinema {
         id: CinemaId(row.try_get("id")?),
@@ -41,7 +37,7 @@ fn cinema(app: &App, row: &Row, region: &RegionName) -> Result<Cinema, anyhow::E
         currency: row.try_get::<_, &str>("currency")?.parse()?,
         company_id: company(app, row),
         version: row.try_get("version")?,
-        profile: profile_of(row)?,
+        profile: sql::json_or_default(row, "profile")?,
     })
 }
 
@@ -56,20 +52,16 @@ pub async fn get(
     home: &RegionName,
     id: CinemaId,
 ) -> anyhow::Result<Option<Cinema>> {
-    let statement = client.prepare_cached(&format!("SELECT {COLUMNS} FROM {CINEMAS} WHERE id = $1")).await?;
-    client.query_opt(&statement, &[&id.0]).await?.map(|row| cinema(app, &row, home)).transpose()
+    let select = format!("SELECT {COLUMNS} FROM {CINEMAS} WHERE id = $1");
+    sql::cached(client, &select, &[&id.0]).await?.pop().map(|row| cinema(app, &row, home)).transpose()
 }
 
 pub async fn halls(client: &impl GenericClient, id: CinemaId) -> Result<Vec<HallSummary>, Error> {
-    let statement = client
-        .prepare_cached(
-            "SELECT h.id, h.name, h.version, l.capacity, s.settings
-             FROM halls h JOIN hall_layouts l ON l.hall_id = h.id AND l.version = h.version
-                          LEFT JOIN hall_settings s ON s.hall_id = h.id
-             WHERE h.cinema_id = $1 ORDER BY h.id",
-        )
-        .await?;
-    let rows = client.query(&statement, &[&id.0]).await?;
+    let select = "SELECT h.id, h.name, h.version, l.capacity, s.settings
+                  FROM halls h JOIN hall_layouts l ON l.hall_id = h.id AND l.version = h.version
+                               LEFT JOIN hall_settings s ON s.hall_id = h.id
+                  WHERE h.cinema_id = $1 ORDER BY h.id";
+    let rows = sql::cached(client, select, &[&id.0]).await?;
     let hall = |row: &Row| {
         Ok(HallSummary {
             id: HallId(row.try_get("id")?),
@@ -109,12 +101,11 @@ pub async fn by_name(
            AND ($3::text IS NULL OR (name_key, id) > ($3, $4::uuid))
          ORDER BY name_key, id LIMIT $5"
     );
-    let statement = client.prepare_cached(&query).await?;
     let (name, id) = after.map(|(name, id)| (name, id)).unzip();
     let home = region.tag();
-    let rows = client
-        .query(&statement, &[&q, &q.map(containing), &name, &id, &count, &home.as_slice(), &among])
-        .await?;
+    let rows =
+        sql::cached(client, &query, &[&q, &q.map(containing), &name, &id, &count, &home.as_slice(), &among])
+            .await?;
     rows.iter().map(|row| Ok((cinema(app, row, region)?, row.try_get("name_key")?))).collect()
 }
 
@@ -143,12 +134,11 @@ pub async fn by_distance(
          WHERE $5::bigint IS NULL OR (distance_m, id) > ($5, $6::uuid)
          ORDER BY distance_m, id LIMIT $7"
     );
-    let statement = client.prepare_cached(&query).await?;
     let (distance, id) = after.map(|(distance, id)| (distance, id)).unzip();
     let home = region.tag();
     let parameters: [&(dyn ToSql + Sync); 9] =
         [&q, &q.map(containing), &latitude, &longitude, &distance, &id, &count, &home.as_slice(), &among];
-    let rows = client.query(&statement, &parameters).await?;
+    let rows = sql::cached(client, &query, &parameters).await?;
     rows.iter().map(|row| Ok((cinema(app, row, region)?, row.try_get("distance_m")?))).collect()
 }
 

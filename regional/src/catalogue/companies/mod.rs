@@ -13,9 +13,9 @@ use common::proto::feed::GetCompanyRequest;
 use common::proto::feed::companies_client::CompaniesClient;
 use common::{CompanyId, Problem, ProblemCode};
 
-pub use self::store::{Company, get};
 use crate::runtime::app::App;
 use crate::runtime::feature::Feature;
+use crate::runtime::global;
 use crate::runtime::outage::db_failed;
 
 pub const FEATURE: Feature = Feature { problems: CODES, tasks, ..Feature::NONE };
@@ -40,14 +40,14 @@ pub async fn require(app: &App, id: CompanyId) -> Result<(), Problem> {
     if id == CompanyId::FIRST || accounts.into_iter().any(|name| CompanyId::of_account(name) == id) {
         return Ok(());
     }
-    if get(&app.db().await?, id).await.map_err(db_failed)?.is_some() {
+    if store::name(&app.db().await?, id).await.map_err(db_failed)?.is_some() {
         return Ok(());
     }
     let mut client = CompaniesClient::new(app.global_channel());
     let asked = client.get_company(GetCompanyRequest { company_id: id.to_string() });
-    match tokio::time::timeout(LOOK_UP_DEADLINE, asked).await {
-        Ok(Ok(_)) => Ok(()),
-        Ok(Err(status)) if status.code() == tonic::Code::NotFound => {
+    match global::within(LOOK_UP_DEADLINE, asked).await {
+        Ok(_) => Ok(()),
+        Err(status) if status.code() == tonic::Code::NotFound => {
             Err(Problem::invalid("company_id", "there is no such company; see /v1/companies"))
         }
         fault => {

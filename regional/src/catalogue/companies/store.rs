@@ -6,15 +6,11 @@ use deadpool_postgres::{GenericClient, Transaction};
 use tokio_postgres::Error;
 use uuid::Uuid;
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Company {
-    pub id: CompanyId,
-    pub name: String,
-}
+use crate::runtime::sql;
 
-pub async fn get(db: &impl GenericClient, id: CompanyId) -> Result<Option<Company>, Error> {
-    let select = db.prepare_cached("SELECT name FROM companies WHERE id = $1").await?;
-    Ok(db.query_opt(&select, &[&id.0]).await?.map(|row| Company { id, name: row.get(0) }))
+pub async fn name(db: &impl GenericClient, id: CompanyId) -> Result<Option<String>, Error> {
+    let rows = sql::cached(db, "SELECT name FROM companies WHERE id = $1", &[&id.0]).await?;
+    Ok(rows.first().map(|row| row.get(0)))
 }
 
 /// Stores the set, unless another process of the region has stored this or a later one. Leaves out a company with an

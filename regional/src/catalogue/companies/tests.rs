@@ -23,7 +23,7 @@ async fn the_copy_takes_only_later_sets_and_forgets_no_company() {
     put(4, &[(north.to_string(), "Northern Lights")]).await;
     put(3, &[(north.to_string(), "Late")]).await;
     for (id, name) in [(north, "Northern Lights"), (south, "South")] {
-        assert_eq!(get(&region.app.db().await.unwrap(), id).await.unwrap().unwrap().name, name);
+        assert_eq!(store::name(&region.app.db().await.unwrap(), id).await.unwrap().unwrap(), name);
     }
     // `global` is away.
     require(&region.app, north).await.unwrap();

@@ -4,12 +4,13 @@ use std::sync::atomic::{AtomicI64, Ordering};
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
+use common::metrics::Registrar;
 use jiff::Timestamp;
 use prometheus::core::{Collector, Desc};
 use prometheus::proto::MetricFamily;
 use prometheus::{Gauge, IntCounter, IntGauge};
 
-pub static METRICS: LazyLock<Metrics> = LazyLock::new(Metrics::registered);
+pub static METRICS: LazyLock<Metrics> = LazyLock::new(|| Metrics::new().expect("the names are well formed"));
 
 pub struct Metrics {
     /// `marquee_feed_position`
@@ -22,34 +23,23 @@ pub struct Metrics {
 }
 
 impl Metrics {
-    fn registered() -> Self {
+    fn new() -> prometheus::Result<Self> {
+        let (new, last_contact_ms) = (Registrar(prometheus::default_registry()), Arc::<AtomicI64>::default());
         let position = IntGauge::new(
             "marquee_feed_position",
             "Position in global's feed up to which all updates are stored.",
-        );
-        let connected = IntGauge::new("marquee_feed_connected", "1 while the feed's stream is connected.");
-        let refused =
-            IntCounter::new("marquee_feed_refused_total", "Invalid updates of the feed that were skipped.");
-        let age =
-            Gauge::new("marquee_feed_age_seconds", "Seconds since the feed's last update or heartbeat.");
-        let named = "the names are well formed";
-        let (position, connected) = (position.expect(named), connected.expect(named));
-        let (refused, age) = (refused.expect(named), age.expect(named));
-        let last_contact_ms = Arc::new(AtomicI64::new(0));
-        let age = Age { gauge: age, last_contact_ms: last_contact_ms.clone() };
-        let collectors: [Box<dyn Collector>; 4] = [
-            Box::new(position.clone()),
-            Box::new(connected.clone()),
-            Box::new(refused.clone()),
-            Box::new(age),
-        ];
-        // In a solo process, `global` exports the position.
-        for collector in collectors.into_iter().skip(common::solo::is_on().into()) {
-            if let Err(error) = prometheus::register(collector) {
-                tracing::error!(%error, "cannot register a metric of the feed");
-            }
-        }
-        Self { position, connected, refused, last_contact_ms }
+        )?;
+        let gauge =
+            Gauge::new("marquee_feed_age_seconds", "Seconds since the feed's last update or heartbeat.")?;
+        new.register(Age { gauge, last_contact_ms: last_contact_ms.clone() })?;
+        Ok(Self {
+            // In a solo process, `global` exports the position.
+            position: if common::solo::is_on() { position } else { new.register(position)? },
+            connected: new.gauge("marquee_feed_connected", "1 while the feed's stream is connected.")?,
+            refused: new
+                .counter("marquee_feed_refused_total", "Invalid updates of the feed that were skipped.")?,
+            last_contact_ms,
+        })
     }
 
     pub fn record_contact(&self, at: Timestamp) {
@@ -70,6 +60,7 @@ fn age_since(last_contact_ms: &AtomicI64) -> Option<Duration> {
 
 /// The age is computed at each scrape, because it grows between updates. The metric is absent until the first contact
 /// with `global`.
+#[derive(Clone)]
 struct Age {
     gauge: Gauge,
     last_contact_ms: Arc<AtomicI64>,

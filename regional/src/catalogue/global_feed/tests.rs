@@ -133,7 +133,10 @@ async fn a_region_starts_from_its_stored_feed_state() {
     assert!(!authority.may(&actor, Some(&region("us")), "show", "write"));
     assert!(matches!(known(&database, film).await, StoredFilm::Yes(m) if m.title == "Metropolis"));
     assert!(
-        crate::catalogue::companies::get(&database.pool.get().await.unwrap(), first).await.unwrap().is_some()
+        crate::catalogue::companies::store::name(&database.pool.get().await.unwrap(), first)
+            .await
+            .unwrap()
+            .is_some()
     );
     assert!(age().is_some_and(|age| age < Duration::from_secs(60)));
     let shown = prometheus::gather();

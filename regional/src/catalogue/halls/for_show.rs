@@ -1,10 +1,12 @@
 //! What shows copy from a hall.
 
-use common::{CinemaId, Currency, HallId, Problem};
+use common::{HallId, Problem};
 
 use super::layout::Layout;
+use super::model::Hall;
 use super::store;
-use crate::catalogue::cinemas::{HallSettings, Profile};
+use crate::catalogue::cinemas::HallSettings;
+use crate::catalogue::cinemas::{self, model::Cinema};
 use crate::runtime::app::App;
 use crate::runtime::outage::db_failed;
 use crate::runtime::records;
@@ -14,19 +16,10 @@ use crate::runtime::records;
 pub struct HallForShow {
     pub hall_id: HallId,
     pub hall_name: String,
-    pub cinema_id: CinemaId,
-    pub cinema_name: String,
-    pub cinema_address: String,
-    /// Degrees.
-    pub latitude: f64,
-    pub longitude: f64,
-    /// The IANA name, which the program's compiled time zone table contains.
-    pub time_zone: String,
-    pub currency: Currency,
     pub layout_version: i32,
     pub layout: Layout,
     pub settings: HallSettings,
-    pub cinema: Profile,
+    pub cinema: Cinema,
 }
 
 impl HallForShow {
@@ -41,6 +34,10 @@ impl HallForShow {
 pub async fn current(app: &App, id: HallId) -> Result<Option<HallForShow>, Problem> {
     let Some(cinema) = store::cinema_of(app, id).await? else { return Ok(None) };
     records::catch_up(app, cinema).await?;
+    let Some(home) = app.home_region(cinema.records()) else { return Ok(None) };
     let client = app.db().await?;
-    store::for_show(&client, id).await.map_err(db_failed)
+    let Some((hall, layout)) = store::get(&client, id).await.map_err(db_failed)? else { return Ok(None) };
+    let Hall { name: hall_name, version: layout_version, settings, .. } = hall;
+    let cinema = cinemas::get(app, &client, &home, cinema).await.map_err(db_failed)?;
+    Ok(cinema.map(|cinema| HallForShow { hall_id: id, hall_name, layout_version, layout, settings, cinema }))
 }

@@ -2,10 +2,8 @@
 
 use axum::extract::State;
 use axum::response::Response;
-use common::authz::Authorized;
 use common::http::{Conditions, Json, Path, with_etag};
-use common::problem::ProblemDetails;
-use common::{CinemaId, HallId, Problem, UserId};
+use common::{CinemaId, HallId, Problem};
 use http::{HeaderMap, StatusCode};
 use serde_json::{Value, json};
 
@@ -16,8 +14,7 @@ use super::record::{HallRecord, LayoutRecord};
 use super::store;
 use crate::catalogue::cinemas::created_at;
 use crate::runtime::app::App;
-use crate::runtime::audit::Line;
-use crate::runtime::commands::RequestOrigin;
+use crate::runtime::commands::CallerContext;
 use crate::runtime::journals;
 use crate::runtime::outage::db_failed;
 use crate::runtime::records::{self, Change, NewId};
@@ -32,16 +29,13 @@ use crate::runtime::records::{self, Change, NewId};
     responses(
         (status = 201, description = "Created", body = Hall,
          headers(("ETag" = String), ("Location" = String, description = "its path"))),
-        (status = 409, description = "`upgrade-not-finished`",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 421, description = "`not-owner`: the cinema's home region did not respond",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`upgrade-not-finished`"),
+        (status = 421, description = "`not-owner`: the cinema's home region did not respond"),
     )
 )]
 pub async fn create(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(cinema): Path<CinemaId>,
     headers: HeaderMap,
     Json(new): Json<NewHall>,
@@ -49,13 +43,13 @@ pub async fn create(
     let home = records::home_of(&app, cinema.home_tag(), "cinema")?;
     let (stated, layout) = new.checked()?;
     let content = format!("{cinema} {stated:?} {layout:?}");
-    let new_id = NewId::of(authorized.user(), &headers, &content, HallId::new(&home).0);
+    let new_id = NewId::of(caller.by, &headers, &content, HallId::new(&home).0);
     let id = HallId(new_id.fresh);
     let hall = Hall::new(id, cinema, stated, 1, layout.clone());
     if hall.settings.stored().is_some() {
         app.require_version(journals::VERSION)?;
     }
-    let line = Line::new(&home, authorized.user(), origin.address_text(), "hall.create", id.to_string());
+    let line = caller.line(&home, "hall.create", id);
     let line = line.after(json!({ "cinema_id": cinema, "name": hall.name, "layout": audited(1, &layout) }));
     let decide = || async {
         Ok(match new_id.earlier(&app, "halls").await? {
@@ -77,8 +71,7 @@ pub async fn create(
     responses(
         (status = 200, description = "The hall", body = Hall, headers(("ETag" = String))),
         (status = 304, description = "As before"),
-        (status = 421, description = "`not-owner`: its home region could not be asked",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 421, description = "`not-owner`: its home region could not be asked"),
     )
 )]
 pub async fn read(
@@ -102,18 +95,14 @@ pub async fn read(
     request_body = HallPatch,
     responses(
         (status = 200, description = "The changed hall", body = Hall, headers(("ETag" = String))),
-        (status = 409, description = "`upgrade-not-finished`",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 412, description = "`precondition-failed`: the hall has another `revision`",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 421, description = "`not-owner`: its home region could not be asked",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`upgrade-not-finished`"),
+        (status = 412, description = "`precondition-failed`: the hall has another `revision`"),
+        (status = 421, description = "`not-owner`: its home region could not be asked"),
     )
 )]
 pub async fn change(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(id): Path<HallId>,
     Json(mut patch): Json<HallPatch>,
 ) -> Result<Response, Problem> {
@@ -133,7 +122,7 @@ pub async fn change(
             return Ok((Change::default(), before));
         }
         patch.require_revision(&before.settings)?;
-        let line = Line::new(&home, authorized.user(), origin.address_text(), "hall.update", id.to_string());
+        let line = caller.line(&home, "hall.update", id);
         let line = line.before(audited_settings(&before));
         let mut after = Hall { name, settings, ..before };
         after.settings.revision += 1;
@@ -151,15 +140,9 @@ fn audited_settings(Hall { name, settings, .. }: &Hall) -> Value {
 }
 
 /// Deletes the hall with all its layouts. The caller must have made sure that it has no shows.
-pub async fn remove(
-    app: &App,
-    cinema: CinemaId,
-    id: HallId,
-    by: Option<UserId>,
-    address: String,
-) -> Result<(), Problem> {
+pub async fn remove(app: &App, cinema: CinemaId, id: HallId, caller: &CallerContext) -> Result<(), Problem> {
     let home = records::home_of(app, id.home_tag(), "hall")?;
-    let line = Line::new(&home, by, address, "hall.delete", id.to_string());
+    let line = caller.line(&home, "hall.delete", id);
     let decide = || async {
         let (hall, _) = find(app, id).await?;
         if !usize::try_from(hall.version).is_ok_and(|layouts| layouts < domain::records::MAX_RECORDS) {
@@ -186,16 +169,13 @@ pub async fn remove(
     request_body = NewLayout,
     responses(
         (status = 200, description = "The changed hall", body = Hall, headers(("ETag" = String))),
-        (status = 412, description = "`precondition-failed`: it has changed since it was read",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 421, description = "`not-owner`: its home region could not be asked",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 412, description = "`precondition-failed`: it has changed since it was read"),
+        (status = 421, description = "`not-owner`: its home region could not be asked"),
     )
 )]
 pub async fn replace_layout(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     conditions: Conditions,
     Path(id): Path<HallId>,
     Json(new): Json<NewLayout>,
@@ -212,7 +192,7 @@ pub async fn replace_layout(
             return Ok((Change::default(), before));
         }
         let after = Hall::new(id, cinema, (before.name, before.settings), before.version + 1, layout.clone());
-        let line = Line::new(&home, authorized.user(), origin.address_text(), "hall.layout", id.to_string());
+        let line = caller.line(&home, "hall.layout", id);
         let line = line.before(audited(before.version, &present)).after(audited(after.version, &layout));
         Ok((stored(&after, layout).audit(line), after))
     };

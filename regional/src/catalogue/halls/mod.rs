@@ -12,20 +12,17 @@ mod store;
 mod tests;
 
 use common::authz::Permission;
-use common::routes;
-use utoipa_axum::router::OpenApiRouter;
 
 pub use self::for_show::{HallForShow, current};
 pub use self::http::remove;
 use self::record::{HallRecord, LayoutRecord};
 pub use self::store::cinema_of;
 pub use crate::catalogue::cinemas::HallSettings;
-use crate::runtime::app::App;
-use crate::runtime::feature::Feature;
+use crate::runtime::feature::{Feature, router};
 use crate::runtime::records::kind;
 
 pub const FEATURE: Feature = Feature {
-    routes,
+    routes: router![[http::create], [http::read, http::change], [http::replace_layout]],
     permissions: PERMISSIONS,
     records: &[kind::<HallRecord>(), kind::<LayoutRecord>()],
     ..Feature::NONE
@@ -37,10 +34,3 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("PATCH", "/v1/halls/{id}", Permission::Role("hall", "write")),
     ("PUT", "/v1/halls/{id}/layout", Permission::Role("hall", "write")),
 ];
-
-fn routes() -> OpenApiRouter<App> {
-    OpenApiRouter::new()
-        .routes(routes!(http::create))
-        .routes(routes!(http::read, http::change))
-        .routes(routes!(http::replace_layout))
-}

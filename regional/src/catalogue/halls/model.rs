@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::layout::{Grid, Layout, LayoutRow, LayoutSeat, checked};
 use super::patch::HallPatch;
 use crate::catalogue::cinemas::HallSettings;
+use crate::catalogue::cinemas::model::fault;
 
 /// A hall with its present layout.
 #[derive(Clone, Debug, Serialize, utoipa::ToSchema)]
@@ -177,10 +178,7 @@ fn one_layout(rows: Option<Vec<NewRow>>, grid: Option<Grid>) -> Result<Layout, V
     match (rows, grid) {
         (Some(rows), None) => checked(Layout { rows: placed(rows) }).and_then(with_distinct_positions),
         (None, Some(grid)) => grid.layout(),
-        _ => {
-            let message = "send the layout either as `rows` or as `grid`".to_owned();
-            Err(vec![FieldError { field: "rows".to_owned(), message }])
-        }
+        _ => Err(vec![fault("rows", "send the layout either as `rows` or as `grid`")]),
     }
 }
 

@@ -51,6 +51,7 @@ INSERT INTO hall_settings (hall_id, settings) SELECT $1, $5::jsonb WHERE $5::jso
 
 impl Record for HallRecord {
     const KIND: &'static str = "hall";
+    const TABLE: &'static str = "halls";
 
     fn key(&self, _: &Owner) -> String {
         self.id.to_string()
@@ -58,18 +59,11 @@ impl Record for HallRecord {
 
     async fn write(&self, tables: &Tables<'_>) -> anyhow::Result<()> {
         let (cinema, settings) = (tables.owner.cinema()?, self.settings.as_ref().map(Json));
-        tables.db.execute(WRITE_HALL, &[&self.id.0, &cinema.0, &self.name, &self.version, &settings]).await?;
-        Ok(())
+        tables.execute(WRITE_HALL, &[&self.id.0, &cinema.0, &self.name, &self.version, &settings]).await
     }
 
     async fn delete(tables: &Tables<'_>, key: &str) -> anyhow::Result<()> {
-        tables.db.execute("DELETE FROM halls WHERE id = $1", &[&key.parse::<HallId>()?.0]).await?;
-        Ok(())
-    }
-
-    async fn clear(tables: &Tables<'_>) -> anyhow::Result<()> {
-        tables.db.execute("DELETE FROM halls WHERE cinema_id = $1", &[&tables.owner.cinema()?.0]).await?;
-        Ok(())
+        tables.execute("DELETE FROM halls WHERE id = $1", &[&key.parse::<HallId>()?.0]).await
     }
 
     async fn existing(app: &App, owner: &Owner) -> anyhow::Result<Vec<Self>> {
@@ -91,6 +85,7 @@ impl Record for HallRecord {
 
 impl Record for LayoutRecord {
     const KIND: &'static str = "layout";
+    const TABLE: &'static str = "hall_layouts";
 
     fn key(&self, _: &Owner) -> String {
         Self::key_of(self.hall_id, self.version)
@@ -100,21 +95,18 @@ impl Record for LayoutRecord {
         let upsert = "INSERT INTO hall_layouts (hall_id, version, layout, capacity) VALUES ($1, $2, $3, $4)
                       ON CONFLICT (hall_id, version) DO UPDATE SET layout = $3, capacity = $4";
         let capacity = i32::try_from(self.layout.capacity())?;
-        tables.db.execute(upsert, &[&self.hall_id.0, &self.version, &Json(&self.layout), &capacity]).await?;
-        Ok(())
+        tables.execute(upsert, &[&self.hall_id.0, &self.version, &Json(&self.layout), &capacity]).await
     }
 
     async fn delete(tables: &Tables<'_>, key: &str) -> anyhow::Result<()> {
         let (hall, version) = key.split_once('/').context("the key of a layout has no version")?;
         let delete = "DELETE FROM hall_layouts WHERE hall_id = $1 AND version = $2";
-        tables.db.execute(delete, &[&hall.parse::<HallId>()?.0, &version.parse::<i32>()?]).await?;
-        Ok(())
+        tables.execute(delete, &[&hall.parse::<HallId>()?.0, &version.parse::<i32>()?]).await
     }
 
     async fn clear(tables: &Tables<'_>) -> anyhow::Result<()> {
         let delete = "DELETE FROM hall_layouts l USING halls h WHERE h.id = l.hall_id AND h.cinema_id = $1";
-        tables.db.execute(delete, &[&tables.owner.cinema()?.0]).await?;
-        Ok(())
+        tables.execute(delete, &[&tables.owner.cinema()?.0]).await
     }
 
     async fn existing(app: &App, owner: &Owner) -> anyhow::Result<Vec<Self>> {

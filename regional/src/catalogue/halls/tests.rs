@@ -109,8 +109,8 @@ async fn a_new_layout_is_a_new_version_and_the_old_one_stays() {
     let path = format!("/v1/halls/{id}/layout");
     let first = current(&test.app, id).await.unwrap().unwrap();
     assert_eq!((first.layout_version, first.layout.capacity()), (1, 2));
-    assert_eq!((first.time_zone.as_str(), first.cinema_name.as_str()), ("Europe/Paris", "Rex"));
-    assert_eq!(first.currency, "EUR".parse().unwrap());
+    assert_eq!((first.cinema.time_zone.as_str(), first.cinema.name.as_str()), ("Europe/Paris", "Rex"));
+    assert_eq!(first.cinema.currency, "EUR".parse().unwrap());
 
     let same = test.write("PUT", &path, json!({"grid": {"rows": 1, "seats": 2}})).await;
     assert_eq!((same.status.as_u16(), &same.body), (200, &created.body));
@@ -176,7 +176,7 @@ async fn only_a_hall_without_shows_is_deleted() {
 
     assert_eq!(test.write("DELETE", &path, json!({})).await.status, 204);
     assert!(crate::catalogue::shows::book_hall(&test.app, show, booked).await.is_err());
-    crate::runtime::journals::rewrite(&test.app, cinema.journal()).await.unwrap();
+    crate::runtime::journals::rewrite(&test.app, cinema.records()).await.unwrap();
     assert_eq!(test.get(&path).await.status, 404);
     assert_eq!(test.write("DELETE", &path, json!({})).await.status, 404);
     assert_eq!(test.get(&format!("/v1/cinemas/{cinema}")).await.body["halls"], json!([]));

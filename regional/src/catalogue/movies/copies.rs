@@ -13,8 +13,8 @@ use uuid::Uuid;
 
 use super::posters;
 use crate::runtime::app::App;
-use crate::runtime::outage::db_failed;
-use crate::runtime::records::{self, Change, Owner, Record, Tables};
+use crate::runtime::global;
+use crate::runtime::records::{self, Change, Record, Tables};
 
 const FILMS_AT_ONCE: usize = 100;
 const ANSWERED_WITHIN: Duration = Duration::from_secs(5);
@@ -40,7 +40,7 @@ pub async fn copy_for(
     change: Change,
 ) -> Result<Change, Problem> {
     app.projection_queue.caught_up().await;
-    let rows = app.db().await?.query(FOREIGN, &[&cinema.0, &company.0]).await.map_err(db_failed)?;
+    let rows = app.query(FOREIGN, &[&cinema.0, &company.0]).await?;
     if !rows.is_empty() {
         app.require_version(MOVES)?;
     }
@@ -73,7 +73,7 @@ pub async fn copy_for(
 
 async fn stored(app: &App, cinema: CinemaId) -> Result<BTreeMap<MovieId, MovieId>, Problem> {
     let select = "SELECT movie_id, copy_id FROM film_copies WHERE cinema_id = $1";
-    let rows = app.db().await?.query(select, &[&cinema.0]).await.map_err(db_failed)?;
+    let rows = app.query(select, &[&cinema.0]).await?;
     Ok(rows.iter().map(|row| (MovieId(row.get(0)), MovieId(row.get(1)))).collect())
 }
 
@@ -84,14 +84,11 @@ async fn ask_global(app: &App, company: CompanyId, films: &[MovieId]) -> Result<
         movie_ids: films.iter().map(MovieId::to_string).collect(),
     };
     let mut client = CompaniesClient::new(app.global_channel());
-    match tokio::time::timeout(ANSWERED_WITHIN, client.copy_films(request)).await {
-        Ok(Ok(reply)) => reply
-            .get_ref()
-            .movie_ids
-            .iter()
-            .map(|id| id.parse::<MovieId>().map_err(Problem::internal))
-            .collect(),
-        Ok(Err(status)) if status.code() == tonic::Code::ResourceExhausted => {
+    match global::within(ANSWERED_WITHIN, client.copy_films(request)).await {
+        Ok(reply) => {
+            reply.movie_ids.iter().map(|id| id.parse::<MovieId>().map_err(Problem::internal)).collect()
+        }
+        Err(status) if status.code() == tonic::Code::ResourceExhausted => {
             Err(Problem::invalid("company_id", "has no room for copies of the cinema's films"))
         }
         fault => {
@@ -103,10 +100,7 @@ async fn ask_global(app: &App, company: CompanyId, films: &[MovieId]) -> Result<
 
 impl Record for FilmCopies {
     const KIND: &'static str = "film_copies";
-
-    fn key(&self, owner: &Owner) -> String {
-        owner.cinema().map(|id| id.to_string()).unwrap_or_default()
-    }
+    const TABLE: &'static str = "film_copies";
 
     async fn write(&self, tables: &Tables<'_>) -> anyhow::Result<()> {
         Self::clear(tables).await?;
@@ -114,24 +108,10 @@ impl Record for FilmCopies {
             self.0.iter().map(|(film, copy)| (film.0, copy.0)).unzip();
         let insert = "INSERT INTO film_copies (cinema_id, movie_id, copy_id)
                       SELECT $1::uuid, * FROM unnest($2::uuid[], $3::uuid[])";
-        tables.db.execute(insert, &[&tables.owner.cinema()?.0, &films, &copies]).await?;
-        Ok(())
+        tables.execute(insert, &[&tables.owner.cinema()?.0, &films, &copies]).await
     }
 
     async fn delete(tables: &Tables<'_>, _: &str) -> anyhow::Result<()> {
         Self::clear(tables).await
-    }
-
-    async fn clear(tables: &Tables<'_>) -> anyhow::Result<()> {
-        tables
-            .db
-            .execute("DELETE FROM film_copies WHERE cinema_id = $1", &[&tables.owner.cinema()?.0])
-            .await?;
-        Ok(())
-    }
-
-    /// Copies exist only in journals.
-    async fn existing(_: &App, _: &Owner) -> anyhow::Result<Vec<Self>> {
-        Ok(Vec::new())
     }
 }

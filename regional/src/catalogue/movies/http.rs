@@ -4,7 +4,6 @@ use axum::extract::State;
 use axum::response::Response;
 use common::catalogue::Movie;
 use common::http::{Conditions, Page, Path, Query};
-use common::problem::ProblemDetails;
 use common::{CinemaId, HallId, MovieId, Problem, RegionName, ShowId};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
@@ -61,8 +60,7 @@ pub struct ComingShow {
         (status = 200, description = "A page of films", body = Page<ListedMovie>,
          headers(("ETag" = String, description = "changes with the content"))),
         (status = 304, description = "As before"),
-        (status = 421, description = "`not-owner`: `showing_in` names another region, which did not respond",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 421, description = "`not-owner`: `showing_in` names another region, which did not respond"),
     )
 )]
 pub async fn list(
@@ -105,20 +103,13 @@ pub async fn read(
 }
 
 async fn coming_shows(app: &App, region: &RegionName, id: MovieId) -> Result<Vec<ComingShow>, Problem> {
-    let client = app.db().await?;
-    let statement = client
-        .prepare_cached(
-            "SELECT s.id, s.cinema_id, c.name AS cinema_name, s.hall_id, h.name AS hall_name,
-                    s.starts_at, s.on_sale_at, c.time_zone
-             FROM shows s JOIN cinemas c ON c.id = s.cinema_id JOIN halls h ON h.id = s.hall_id
-             WHERE s.movie_id = $1 AND s.home = $3 AND s.starts_at > now() AND s.status <> 'canceled'
-               AND show_is_listed(s.view)
-             ORDER BY s.starts_at, s.id LIMIT $2",
-        )
-        .await
-        .map_err(db_failed)?;
-    let rows =
-        client.query(&statement, &[&id.0, &COMING_SHOWS, &region.as_str()]).await.map_err(db_failed)?;
+    let select = "SELECT s.id, s.cinema_id, c.name AS cinema_name, s.hall_id, h.name AS hall_name,
+                         s.starts_at, s.on_sale_at, c.time_zone
+                  FROM shows s JOIN cinemas c ON c.id = s.cinema_id JOIN halls h ON h.id = s.hall_id
+                  WHERE s.movie_id = $1 AND s.home = $3 AND s.starts_at > now() AND s.status <> 'canceled'
+                    AND show_is_listed(s.view)
+                  ORDER BY s.starts_at, s.id LIMIT $2";
+    let rows = app.query_cached(select, &[&id.0, &COMING_SHOWS, &region.as_str()]).await?;
     rows.iter().map(|row| coming_show(row).map_err(db_failed)).collect()
 }
 
@@ -132,12 +123,7 @@ fn coming_show(row: &tokio_postgres::Row) -> anyhow::Result<ComingShow> {
         hall_id: HallId(row.try_get("hall_id")?),
         hall_name: row.try_get("hall_name")?,
         starts_at,
-        starts_at_local: local_time(starts_at, &zone),
+        starts_at_local: starts_at.display_with_offset(zone.to_offset(starts_at)).to_string(),
         on_sale_at: row.try_get("on_sale_at")?,
     })
-}
-
-/// Formats a time as RFC 3339 with the zone's offset at that time.
-fn local_time(at: Timestamp, zone: &TimeZone) -> String {
-    at.display_with_offset(zone.to_offset(at)).to_string()
 }

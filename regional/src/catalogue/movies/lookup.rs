@@ -9,6 +9,7 @@ use common::{MovieId, Problem};
 
 use super::store::{self, StoredFilm};
 use crate::runtime::app::App;
+use crate::runtime::global;
 use crate::runtime::outage::db_failed;
 
 /// Timeout of film look-ups at `global`.
@@ -33,11 +34,10 @@ async fn look_up_at_global(app: &App, id: MovieId) -> Result<Option<common::prot
     let mut client = FeedClient::new(app.global_channel());
     let mut request = tonic::Request::new(GetMovieRequest { movie_id: id.to_string() });
     request.set_timeout(LOOK_UP_DEADLINE);
-    let fault = match tokio::time::timeout(LOOK_UP_DEADLINE, client.get_movie(request)).await {
-        Ok(Ok(movie)) => return Ok(Some(movie.into_inner())),
-        Ok(Err(status)) if status.code() == tonic::Code::NotFound => return Ok(None),
-        Ok(Err(status)) => status.message().to_owned(),
-        Err(_) => "no response in time".to_owned(),
+    let fault = match global::within(LOOK_UP_DEADLINE, client.get_movie(request)).await {
+        Ok(movie) => return Ok(Some(movie)),
+        Err(status) if status.code() == tonic::Code::NotFound => return Ok(None),
+        Err(status) => status.message().to_owned(),
     };
     tracing::warn!(fault, "cannot look up a film at global");
     Err(Problem::unavailable(

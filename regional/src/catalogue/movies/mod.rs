@@ -7,28 +7,30 @@ mod http;
 mod lookup;
 mod poster_records;
 pub mod posters;
-mod problems;
 mod search;
 pub mod store;
 #[cfg(test)]
 mod tests;
 
+use common::ProblemCode;
 use common::authz::Permission;
-use common::routes;
-use utoipa_axum::router::OpenApiRouter;
 
 pub use self::copies::copy_for;
 pub use self::lookup::find;
 use self::poster_records::PosterRecord;
 pub use self::search::with_shows;
-use crate::runtime::app::App;
-use crate::runtime::feature::Feature;
+use crate::runtime::feature::{Feature, router};
 use crate::runtime::records::kind;
 
 pub const FEATURE: Feature = Feature {
-    routes,
+    routes: router![[http::list], [http::read], [posters::set, posters::delete], [posters::read]],
     permissions: PERMISSIONS,
-    problems: problems::CODES,
+    problems: &[ProblemCode::new(
+        "catalogue-unavailable",
+        &[503],
+        "The region cannot reach the global catalogue to read a new film, or to copy those of a cinema that moves. Nothing was done.",
+        "Repeat the request after `Retry-After` seconds.",
+    )],
     records: &[kind::<PosterRecord>(), kind::<copies::FilmCopies>()],
     ..Feature::NONE
 };
@@ -40,11 +42,3 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("DELETE", "/v1/movies/{id}/poster", Permission::RoleInBody("show", "write")),
     ("GET", "/v1/regions/{name}/posters/{digest}", Permission::Public),
 ];
-
-fn routes() -> OpenApiRouter<App> {
-    OpenApiRouter::new()
-        .routes(routes!(http::list))
-        .routes(routes!(http::read))
-        .routes(routes!(posters::set, posters::delete))
-        .routes(routes!(posters::read))
-}

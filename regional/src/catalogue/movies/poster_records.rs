@@ -5,10 +5,10 @@ use data_encoding::BASE64;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use tokio_postgres::Row;
-use tokio_postgres::types::ToSql;
 
 use crate::runtime::app::App;
 use crate::runtime::records::{Owner, Record, Tables};
+use crate::runtime::sql::Params;
 
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) struct PosterRecord {
@@ -28,24 +28,19 @@ INSERT INTO poster_copies (movie_id, digest, media_type, image, home) VALUES ($1
 
 /// Executes the first statement in the posters' own region. Others execute the second, with the tag of that region as
 /// its last parameter.
-async fn execute(
-    tables: &Tables<'_>,
-    [own, copy]: [&str; 2],
-    parameters: &[&(dyn ToSql + Sync)],
-) -> anyhow::Result<()> {
+async fn execute(tables: &Tables<'_>, [own, copy]: [&str; 2], parameters: Params<'_>) -> anyhow::Result<()> {
     if tables.is_home {
-        tables.db.execute(own, parameters).await?;
-    } else {
-        let home = tables.owner.home_tag().to_vec();
-        let mut parameters = parameters.to_vec();
-        parameters.push(&home);
-        tables.db.execute(copy, &parameters).await?;
+        return tables.execute(own, parameters).await;
     }
-    Ok(())
+    let home = tables.owner.home_tag().to_vec();
+    let mut parameters = parameters.to_vec();
+    parameters.push(&home);
+    tables.execute(copy, &parameters).await
 }
 
 impl Record for PosterRecord {
     const KIND: &'static str = "poster";
+    const TABLE: &'static str = "posters";
     const IS_OF_REGION: bool = true;
 
     fn key(&self, _: &Owner) -> String {

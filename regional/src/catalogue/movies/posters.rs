@@ -12,7 +12,6 @@ use axum::response::{IntoResponse, Response};
 use capped::{Failure, Turns};
 use common::authz::Authorized;
 use common::http::{Json, Path};
-use common::problem::ProblemDetails;
 use common::{MovieId, Problem, RegionName};
 use data_encoding::{BASE64, HEXLOWER};
 use http::{StatusCode, header};
@@ -21,9 +20,7 @@ use sha2::{Digest, Sha256};
 
 use super::poster_records::PosterRecord;
 use crate::runtime::app::App;
-use crate::runtime::audit::Line;
-use crate::runtime::commands::RequestOrigin;
-use crate::runtime::outage::db_failed;
+use crate::runtime::commands::CallerContext;
 use crate::runtime::records::{self, Change, Owner};
 
 /// In base64 this fits into a request body, and into one entry of a journal.
@@ -99,18 +96,16 @@ pub async fn urls(
     movies: &[MovieId],
 ) -> Result<HashMap<MovieId, String>, Problem> {
     let ids: Vec<_> = movies.iter().map(|id| id.0).collect();
-    let client = app.db().await?;
     let sql = format!("SELECT movie_id, digest FROM {OF_REGION} p WHERE movie_id = ANY($2)");
-    let statement = client.prepare_cached(&sql).await.map_err(db_failed)?;
-    let rows = client.query(&statement, &[&foreign_tag(app, region), &ids]).await.map_err(db_failed)?;
+    let rows = app.query_cached(&sql, &[&foreign_tag(app, region), &ids]).await?;
     Ok(rows.iter().map(|row| (MovieId(row.get("movie_id")), url(region, row.get("digest")))).collect())
 }
 
 /// The file of a film's poster in this region.
 pub async fn image(app: &App, region: &RegionName, movie: MovieId) -> Result<Option<Vec<u8>>, Problem> {
     let sql = format!("SELECT image FROM {OF_REGION} p WHERE movie_id = $2");
-    let row = app.db().await?.query_opt(&sql, &[&foreign_tag(app, region), &movie.0]).await;
-    Ok(row.map_err(db_failed)?.map(|row| row.get(0)))
+    let row = app.query_opt(&sql, &[&foreign_tag(app, region), &movie.0]).await?;
+    Ok(row.map(|row| row.get(0)))
 }
 
 /// Gives the film `to` the poster that `from` has in this region, unless it has one.
@@ -158,7 +153,7 @@ async fn require_right(app: &App, authorized: &Authorized, id: MovieId) -> Resul
 pub async fn set(
     State(app): State<App>,
     authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(id): Path<MovieId>,
     Json(new): Json<NewPoster>,
 ) -> Result<Json<Poster>, Problem> {
@@ -166,10 +161,9 @@ pub async fn set(
     let (image, media_type) = new.checked()?;
     super::find(&app, id).await?.ok_or_else(|| Problem::not_found("movie"))?;
     let poster = Poster { poster_url: url(app.region(), &Sha256::digest(&image)) };
-    require_within_caps(authorized.user(), image).await?;
+    require_within_caps(caller.by, image).await?;
     let record = PosterRecord { movie_id: id, media_type: media_type.into(), image: new.image };
-    let line =
-        Line::new(app.region(), authorized.user(), origin.address_text(), "poster.set", id.to_string());
+    let line = caller.line(app.region(), "poster.set", id);
     let decide = || async {
         // The journal keeps every image, so a repeated request must not add one.
         if own_url(&app, id).await?.as_ref() == Some(&poster.poster_url) {
@@ -192,12 +186,11 @@ pub async fn set(
 pub async fn delete(
     State(app): State<App>,
     authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(id): Path<MovieId>,
 ) -> Result<StatusCode, Problem> {
     require_right(&app, &authorized, id).await?;
-    let line =
-        Line::new(app.region(), authorized.user(), origin.address_text(), "poster.delete", id.to_string());
+    let line = caller.line(app.region(), "poster.delete", id);
     let decide = || async {
         let change = match own_url(&app, id).await? {
             Some(_) => Change::default().delete::<PosterRecord>(id.to_string()).audit(line.clone()),
@@ -222,8 +215,7 @@ pub async fn delete(
     responses(
         (status = 200, description = "The image",
          content((Vec<u8> = "image/jpeg"), (Vec<u8> = "image/png"), (Vec<u8> = "image/webp"))),
-        (status = 421, description = "`not-owner`: that region did not respond, and this one has no copy",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 421, description = "`not-owner`: that region did not respond, and this one has no copy"),
     )
 )]
 pub async fn read(
@@ -238,8 +230,8 @@ pub async fn read(
         "SELECT media_type, image FROM {OF_REGION} p JOIN movies m ON m.id = p.movie_id
           WHERE digest = $2 AND NOT m.deleted LIMIT 1"
     );
-    let row = app.db().await?.query_opt(&sql, &[&foreign_tag(&app, region), &digest]).await;
-    let row = row.map_err(db_failed)?.ok_or_else(|| records::elsewhere(&app, region.tag(), "poster"))?;
+    let row = app.query_opt(&sql, &[&foreign_tag(&app, region), &digest]).await?;
+    let row = row.ok_or_else(|| records::elsewhere(&app, region.tag(), "poster"))?;
     let headers = [
         (header::CONTENT_TYPE, row.get("media_type")),
         (header::CACHE_CONTROL, "public, max-age=31536000, immutable"),

@@ -9,6 +9,8 @@ use tokio_postgres::types::Json;
 use tokio_postgres::{Error, Row};
 use uuid::Uuid;
 
+use crate::runtime::sql;
+
 /// The columns of searches and look-ups, in the order of [`movie`].
 pub const COLUMNS: &str = "id, title, release_date, runtime_min, rating, genre, director, distributor, \
      cast_names, synopsis, company_id, details, version";
@@ -81,9 +83,8 @@ pub enum StoredFilm {
 }
 
 pub async fn get(client: &impl GenericClient, id: MovieId) -> Result<StoredFilm, Error> {
-    let statement =
-        client.prepare_cached(&format!("SELECT {COLUMNS}, deleted FROM movies WHERE id = $1")).await?;
-    Ok(match client.query_opt(&statement, &[&id.0]).await? {
+    let select = format!("SELECT {COLUMNS}, deleted FROM movies WHERE id = $1");
+    Ok(match sql::cached(client, &select, &[&id.0]).await?.pop() {
         None => StoredFilm::Never,
         Some(row) if row.try_get("deleted")? => StoredFilm::Deleted,
         Some(row) => StoredFilm::Yes(Box::new(movie(&row)?)),
@@ -92,9 +93,7 @@ pub async fn get(client: &impl GenericClient, id: MovieId) -> Result<StoredFilm,
 
 /// Stores a film from the feed or from a look-up, unless a later version is stored already.
 pub async fn put(client: &impl GenericClient, movie: &Movie, deleted: bool) -> Result<(), Error> {
-    let statement = client
-        .prepare_cached(
-            "INSERT INTO movies (id, title, title_key, release_date, runtime_min, rating, genre, director,
+    let upsert = "INSERT INTO movies (id, title, title_key, release_date, runtime_min, rating, genre, director,
                                  distributor, cast_names, synopsis, version, deleted, company_id, details, local_keys)
              VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16)
              ON CONFLICT (id) DO UPDATE SET
@@ -104,33 +103,26 @@ pub async fn put(client: &impl GenericClient, movie: &Movie, deleted: bool) -> R
                  distributor = excluded.distributor, cast_names = excluded.cast_names,
                  synopsis = excluded.synopsis, version = excluded.version, deleted = excluded.deleted,
                  company_id = excluded.company_id, details = excluded.details, local_keys = excluded.local_keys
-             WHERE movies.version <= excluded.version",
-        )
-        .await?;
-    client
-        .execute(
-            &statement,
-            &[
-                &movie.id.0,
-                &movie.title,
-                &fold(&movie.title),
-                &movie.release_date,
-                &movie.runtime_min,
-                &movie.rating,
-                &movie.genre,
-                &movie.director,
-                &movie.distributor,
-                &movie.cast,
-                &movie.synopsis,
-                &movie.version,
-                &deleted,
-                &movie.company_id.map(|id| id.0),
-                &Json(&movie.details),
-                &local_keys(movie),
-            ],
-        )
-        .await?;
-    Ok(())
+             WHERE movies.version <= excluded.version";
+    let params: sql::Params<'_> = &[
+        &movie.id.0,
+        &movie.title,
+        &fold(&movie.title),
+        &movie.release_date,
+        &movie.runtime_min,
+        &movie.rating,
+        &movie.genre,
+        &movie.director,
+        &movie.distributor,
+        &movie.cast,
+        &movie.synopsis,
+        &movie.version,
+        &deleted,
+        &movie.company_id.map(|id| id.0),
+        &Json(&movie.details),
+        &local_keys(movie),
+    ];
+    sql::cached(client, upsert, params).await.map(drop)
 }
 
 /// The stored genres that [`fold`] to this text. Postgres's `lower()` would depend on the database's locale.

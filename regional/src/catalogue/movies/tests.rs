@@ -1,5 +1,5 @@
 use common::catalogue::Movie;
-use common::{CinemaId, HallId, MovieId, ShowId};
+use common::{CinemaId, HallId, MovieId, RecordsId, ShowId};
 use jiff::Timestamp;
 use serde_json::json;
 
@@ -406,7 +406,7 @@ async fn earlier_posters_are_adopted_and_those_of_another_region_are_served_from
     keep(&test, &new).await;
     let insert = "INSERT INTO posters VALUES ($1, sha256($2), 'image/jpeg', $2)";
     app.db().await.unwrap().execute(insert, &[&old.id.0, &JPEG]).await.unwrap();
-    let [own, foreign] = ["eu", "us"].map(|name| ShowId::posters(&region(name)));
+    let [own, foreign] = ["eu", "us"].map(|name| RecordsId::posters(&region(name)));
     for _ in 0..2 {
         test.write("PUT", &format!("/v1/movies/{}/poster", new.id), poster(JPEG, 99)).await;
         assert_eq!(journals::catch_up(app, own).await.unwrap(), 2, "the adoption and one upload");

@@ -2,9 +2,7 @@
 
 use axum::extract::State;
 use axum::response::Response;
-use common::authz::Authorized;
 use common::http::{Conditions, Json, Path, from_json, with_etag};
-use common::problem::ProblemDetails;
 use common::{CinemaId, Problem};
 use http::StatusCode;
 use serde_json::{Value, json};
@@ -14,8 +12,7 @@ use super::store::get;
 use super::unstated::keep_unstated;
 use crate::catalogue::cinemas;
 use crate::runtime::app::App;
-use crate::runtime::audit::Line;
-use crate::runtime::commands::RequestOrigin;
+use crate::runtime::commands::CallerContext;
 use crate::runtime::outage::db_failed;
 use crate::runtime::records::{self, Change};
 
@@ -31,8 +28,7 @@ use crate::runtime::records::{self, Change};
     responses(
         (status = 200, description = "The price card", body = PriceCard, headers(("ETag" = String))),
         (status = 304, description = "The caller's copy is current"),
-        (status = 421, description = "`not-owner`: the cinema's home region did not respond",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 421, description = "`not-owner`: the cinema's home region did not respond"),
     )
 )]
 pub(super) async fn read(
@@ -63,18 +59,14 @@ pub(super) async fn read(
     request_body = NewPriceCard,
     responses(
         (status = 200, description = "The price card", body = PriceCard, headers(("ETag" = String))),
-        (status = 409, description = "`upgrade-not-finished`",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 412, description = "`precondition-failed`: the card has changed since the copy with this `ETag`",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 421, description = "`not-owner`: the cinema's home region did not respond",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`upgrade-not-finished`"),
+        (status = 412, description = "`precondition-failed`: the card has changed since the copy with this `ETag`"),
+        (status = 421, description = "`not-owner`: the cinema's home region did not respond"),
     )
 )]
 pub(super) async fn replace(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     conditions: Conditions,
     Path(id): Path<CinemaId>,
     Json(body): Json<Value>,
@@ -93,8 +85,7 @@ pub(super) async fn replace(
         }
         conditions.require_version(before.version)?;
         card.version += 1;
-        let (user, address) = (authorized.user(), origin.address_text());
-        let line = Line::new(&cinema.region, user, address, "price_card.update", id.to_string());
+        let line = caller.line(&cinema.region, "price_card.update", id);
         let line = line.before(json!(before)).after(json!(card));
         let response = with_etag(StatusCode::OK, card.version, &card);
         Ok((Change::default().put(card).audit(line), response))

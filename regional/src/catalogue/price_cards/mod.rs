@@ -4,7 +4,6 @@
 mod http;
 mod model;
 mod prices;
-mod remote;
 mod store;
 mod tax_changes;
 #[cfg(test)]
@@ -12,22 +11,18 @@ mod tests;
 mod unstated;
 
 use common::authz::Permission;
-use common::routes;
-use utoipa_axum::router::OpenApiRouter;
 
 pub use model::PriceCard;
 pub use prices::{NewPrice, check_prices};
-pub use remote::{of_cinema, read_from_home};
-pub use store::get;
+pub use store::{get, of_cinema};
 
-use crate::runtime::app::App;
-use crate::runtime::feature::Feature;
+use crate::runtime::feature::{Feature, router};
 use crate::runtime::records::kind;
 
 pub const FEATURE: Feature = Feature {
-    routes,
+    routes: router![[http::read, http::replace]],
     permissions: PERMISSIONS,
-    calls: &[remote::ROUTE],
+    calls: &[crate::legacy::remote_cinemas::ROUTE],
     records: &[kind::<PriceCard>()],
     ..Feature::NONE
 };
@@ -36,7 +31,3 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/cinemas/{id}/price-card", Permission::Public),
     ("PUT", "/v1/cinemas/{id}/price-card", Permission::Role("price_card", "write")),
 ];
-
-fn routes() -> OpenApiRouter<App> {
-    OpenApiRouter::new().routes(routes!(http::read, http::replace))
-}

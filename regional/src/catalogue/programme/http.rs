@@ -3,14 +3,13 @@
 use axum::extract::State;
 use common::authz::Authorized;
 use common::http::{Json, OptionalIdempotencyKey, Path, Query};
-use common::problem::ProblemDetails;
 use common::{CinemaId, Problem};
 use serde::Deserialize;
 
 use super::model::{Outcome, Publication};
 use super::publish::{dry_run, publish};
 use crate::runtime::app::App;
-use crate::runtime::commands::{CallerContext, RequestOrigin};
+use crate::runtime::commands::CallerContext;
 
 #[derive(Clone, Copy, Debug, Default, Deserialize, utoipa::IntoParams)]
 #[serde(deny_unknown_fields)]
@@ -34,16 +33,14 @@ pub(super) struct Mode {
     request_body = Publication,
     responses(
         (status = 200, description = "The shows; of a dry run, the conflicts", body = Outcome),
-        (status = 409, description = "`programme-conflicts` with `publication`",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 421, description = "`not-owner`: the cinema's home region is unavailable",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`programme-conflicts` with `publication`"),
+        (status = 421, description = "`not-owner`: the cinema's home region is unavailable"),
     )
 )]
 pub(super) async fn post(
     State(app): State<App>,
     authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(cinema): Path<CinemaId>,
     Query(mode): Query<Mode>,
     OptionalIdempotencyKey(key): OptionalIdempotencyKey,
@@ -52,7 +49,6 @@ pub(super) async fn post(
     if !publication.cancel.is_empty() && !authorized.may_here("show", "cancel") {
         return Err(Problem::forbidden());
     }
-    let caller = CallerContext::new(&authorized, origin, true);
     let key = key.unwrap_or_else(|| common::clock::uuid_v7().to_string());
     if mode.dry_run == Some(true) {
         return dry_run(&app, cinema, caller, &key, &publication).await.map(Json);

@@ -12,7 +12,6 @@ use uuid::Uuid;
 
 use crate::runtime::app::App;
 use crate::runtime::commands::digest;
-use crate::runtime::outage::db_failed;
 
 type Mark = [u8; 8];
 const MARK: Range<usize> = 6..14;
@@ -47,7 +46,7 @@ impl NewIds {
         let mut earlier = HashMap::new();
         if count > 0 {
             let wanted: Vec<&[u8]> = marks.iter().map(Mark::as_slice).collect();
-            let rows = app.db().await?.query(MARKED, &[&cinema.0, &wanted]).await.map_err(db_failed)?;
+            let rows = app.query(MARKED, &[&cinema.0, &wanted]).await?;
             earlier.extend(rows.iter().map(|row| row.get::<_, Uuid>(0)).map(|id| (mark_of(id), ShowId(id))));
         }
         Ok(Self { marks, earlier })

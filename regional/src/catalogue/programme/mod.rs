@@ -11,25 +11,28 @@ mod http;
 mod ids;
 mod model;
 mod plan;
-mod problems;
 mod publish;
 mod step;
 #[cfg(test)]
 mod tests;
 
+use common::ProblemCode;
 use common::authz::Permission;
-use common::routes;
-use utoipa_axum::router::OpenApiRouter;
 
-pub use self::model::{Conflict, List, MAX_ENTRIES, Outcome, Publication, ShowChange};
-pub use self::publish::{check, publish};
-use crate::runtime::feature::Feature;
+pub use self::model::{Conflict, List, MAX_ENTRIES, Publication, ShowChange};
+pub use self::publish::{dry_run, publish};
+use crate::runtime::feature::{Feature, router};
 use crate::runtime::forward;
 
 pub const FEATURE: Feature = Feature {
-    routes: || OpenApiRouter::new().routes(routes!(http::post)),
+    routes: router![[http::post]],
     permissions: &[("POST", "/v1/cinemas/{id}/programme", Permission::Role("show", "write"))],
-    problems: problems::CODES,
+    problems: &[ProblemCode::new(
+        "programme-conflicts",
+        &[409],
+        "Entries of the publication overlap, are invalid, or are about shows that have changed. `publication` lists them.",
+        "Correct or remove these entries, leave out those that `publication` lists as done, and publish again.",
+    )],
     calls: &[forward::route::<step::Step>(), forward::route::<step::Exists>()],
     state: |states| states.add(publish::Turns::default()),
     ..Feature::NONE

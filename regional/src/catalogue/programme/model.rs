@@ -7,15 +7,11 @@ use http::StatusCode;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::catalogue::shows::{self, NewShow, ShowPatch};
+use crate::catalogue::cinemas::model::fault;
+use crate::catalogue::shows::{self, NewShow, ShowPatch, example_start};
 
 /// The limit of each list of a publication.
 pub const MAX_ENTRIES: usize = 500;
-
-/// A start in the next year, so that the example in the API document stays valid.
-fn example_start(day: u8) -> String {
-    format!("{}-12-{day}T19:30:00Z", common::clock::now().to_zoned(jiff::tz::TimeZone::UTC).year() + 1)
-}
 
 #[derive(Clone, Debug, Default, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -63,9 +59,7 @@ impl Publication {
     /// 422 if the request as a whole is malformed. What is wrong with one show is a [`Conflict`].
     pub(super) fn validate(&self) -> Result<(), Problem> {
         let mut faults = Vec::new();
-        let mut fault = |field: String, message: &str| {
-            faults.push(FieldError { field, message: message.to_owned() });
-        };
+        let mut fault = |field: String, message: &str| faults.push(fault(&field, message));
         for (list, entries) in
             [("create", self.create.len()), ("change", self.change.len()), ("cancel", self.cancel.len())]
         {

@@ -9,7 +9,7 @@ use tokio::sync::OwnedMutexGuard;
 use tracing::Instrument;
 
 use super::bookings;
-use super::model::{Conflict, Objection, Outcome, Publication};
+use super::model::{Objection, Outcome, Publication};
 use super::plan::{AT_ONCE, Context, Job, Plan, Work};
 use super::step::{self, Progress};
 use crate::catalogue::shows;
@@ -27,18 +27,8 @@ impl Turns {
     }
 }
 
-/// What stands in the way of a publication. Changes nothing. The caller must have checked the rights.
-pub async fn check(
-    app: &App,
-    cinema: CinemaId,
-    caller: &CallerContext,
-    key: &str,
-    publication: &Publication,
-) -> Result<Vec<Conflict>, Problem> {
-    Ok(dry_run(app, cinema, caller.clone(), key, publication).await?.conflicts)
-}
-
-pub(super) async fn dry_run(
+/// Checks a publication without any effect.
+pub async fn dry_run(
     app: &App,
     cinema: CinemaId,
     caller: CallerContext,
@@ -131,8 +121,7 @@ async fn execute(context: &Context, plan: Plan) -> Result<Outcome, Problem> {
 pub(super) async fn carry_out(context: &Context, job: &Job) -> Result<Option<Objection>, Problem> {
     match &job.work {
         Work::Create(facts) => {
-            let by = context.caller.by.ok_or_else(Problem::forbidden)?;
-            match shows::begin(&context.app, by, context.caller.origin(), (**facts).clone()).await {
+            match shows::begin(&context.app, &context.caller, (**facts).clone()).await {
                 Ok(_) => Ok(None),
                 // The entry may have been committed, or the show may have another owner already.
                 Err(_) if step::exists(&context.app, facts.show).await? => Ok(None),

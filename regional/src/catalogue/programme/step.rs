@@ -1,7 +1,7 @@
 //! What a publication asks of the process that leads a show. That process may be in another region than the cinema.
 
 use common::{CinemaId, Problem, ShowId};
-use domain::{Command, Show, ShowStatus};
+use domain::{Show, ShowCommand, ShowStatus};
 use engine::leaders::{CommandResult, LeaderError};
 use serde::{Deserialize, Serialize};
 
@@ -9,8 +9,9 @@ use super::model::{Objection, ShowChange, ShowRemoval};
 use crate::catalogue::seating::{self, HallRequest};
 use crate::catalogue::shows::{self, Occupancy, ShowPatch};
 use crate::runtime::app::App;
-use crate::runtime::commands::CallerContext;
+use crate::runtime::commands::{CallerContext, check_command};
 use crate::runtime::forward::{self, Call};
+use crate::runtime::sagas;
 
 const OPERATION: &str = "publish a programme";
 
@@ -59,6 +60,7 @@ pub(super) enum Progress {
 
 impl Call for Step {
     const NAME: &'static str = "programme.step";
+    type Id = ShowId;
     type Reply = Progress;
 
     async fn run(&self, app: &App, id: ShowId) -> Result<Progress, LeaderError> {
@@ -81,14 +83,14 @@ impl Call for Step {
             Ok(request) => request,
             Err(problem) => return refused(problem),
         };
-        if let Err(problem) = app.hooks.check_command(app, id, &request).await {
+        if let Err(problem) = check_command(app, id.into(), &request, request.command.facts().cash).await {
             return refused(problem);
         }
         if let (_, CommandResult::Refused { refusal, .. }) = app.engine.leaders.execute(id, request).await? {
             return refused(refusal.into());
         }
         match self.action {
-            Action::Cancel(_) => app.hooks.show_canceled(app, id),
+            Action::Cancel(_) => sagas::cancel_show(app, id),
             // Another price rule may apply.
             Action::Change(_) => app.corrections_due.wake(),
         }
@@ -107,19 +109,17 @@ fn require_revision(show: &Show, revision: Option<u32>) -> Result<(), Problem> {
 impl Step {
     /// Errors are temporary.
     pub async fn send(&self, app: &App) -> Result<Progress, Problem> {
-        let show = self.action.show();
-        let reply =
-            if show.is_show() { forward::call(app, show, self).await } else { Err(LeaderError::NoShow) };
+        let reply = forward::call(app, self.action.show(), self).await;
         reply.or_else(|error| Objection::of(error.into()).map(Progress::Refused))
     }
 
     /// `None` if the entry is done.
-    async fn prepare(&self, app: &App, show: &Show) -> Result<Option<(Command, Move)>, Problem> {
+    async fn prepare(&self, app: &App, show: &Show) -> Result<Option<(ShowCommand, Move)>, Problem> {
         // The caller's right was checked for this cinema only.
         if show.plan.facts.cinema != self.cinema {
             return Err(Problem::not_found("show"));
         }
-        if show.has_executed(self.caller.key(&self.publication, OPERATION, &())?) {
+        if show.head.has_executed(self.caller.key(&self.publication, OPERATION, &())?) {
             return Ok(None);
         }
         let before = Occupancy::of(show);
@@ -127,7 +127,7 @@ impl Step {
             Action::Cancel(_) if show.status == ShowStatus::Canceled => return Ok(None),
             Action::Cancel(removal) => {
                 require_revision(show, removal.if_revision)?;
-                (Command::CancelShow { reason: shows::reason(&removal.reason)? }, None)
+                (ShowCommand::CancelShow { reason: shows::reason(&removal.reason)? }, None)
             }
             Action::Change(change) => {
                 let nothing = ShowPatch::default();
@@ -135,7 +135,7 @@ impl Step {
                 require_revision(show, patch.if_revision)?;
                 if change.hall_id.is_none() && change.free_seating.is_none() {
                     let prepared = shows::prepare_change(app, show, patch).await?;
-                    (Command::ChangeShow(prepared.command), Some(prepared.after))
+                    (ShowCommand::ChangeShow(prepared.command), Some(prepared.after))
                 } else {
                     let hall = HallRequest::to(change.hall_id.unwrap_or(before.hall));
                     let hall = HallRequest { free_seating: change.free_seating, ..hall };
@@ -154,6 +154,7 @@ pub(super) struct Exists;
 
 impl Call for Exists {
     const NAME: &'static str = "programme.exists";
+    type Id = ShowId;
     type Reply = ();
 
     async fn run(&self, app: &App, show: ShowId) -> Result<(), LeaderError> {
@@ -164,7 +165,7 @@ impl Call for Exists {
 pub(super) async fn exists(app: &App, show: ShowId) -> Result<bool, Problem> {
     match forward::call(app, show, &Exists).await {
         Ok(()) | Err(LeaderError::Archived) => Ok(true),
-        Err(LeaderError::NoShow) => Ok(false),
+        Err(LeaderError::NoJournal) => Ok(false),
         Err(error) => Err(error.into()),
     }
 }

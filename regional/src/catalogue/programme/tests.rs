@@ -243,7 +243,7 @@ async fn a_publication_that_stopped_after_any_step_takes_effect_once() {
             .map(|job| job.show())
             .collect();
         // This region has no registry to ask about them.
-        for show in new.iter().filter(|show| app.view.show(**show).is_none()) {
+        for show in new.iter().filter(|show| app.view.journal((**show).into()).is_none()) {
             owned_by(&app.engine, *show, "eu", 1);
         }
         let intruder = house.send("", "intruder", &json!({"create": [house.show(0, day)]})).await;

@@ -5,10 +5,11 @@
 
 mod record;
 
-use common::{CinemaId, ShowId, clock};
+use common::{CinemaId, JournalId, JournalKind, Problem, clock};
 use deadpool_postgres::Pool;
 use jiff::{SignedDuration, Timestamp};
 
+use crate::runtime::app::App;
 use crate::runtime::feature::Feature;
 use crate::runtime::records::kind;
 
@@ -39,24 +40,17 @@ pub async fn last_backup(pool: &Pool) -> anyhow::Result<Option<Timestamp>> {
 pub struct Restores(Vec<Timestamp>);
 
 impl Restores {
-    pub(crate) async fn of(
-        app: &crate::runtime::app::App,
-        cinema: CinemaId,
-    ) -> Result<Self, common::Problem> {
+    pub(crate) async fn of(app: &App, cinema: CinemaId) -> Result<Self, Problem> {
         // The region sells before the records are stored.
         let select = "SELECT restored_at FROM cinema_restores WHERE cinema_id = $1
                       UNION ALL SELECT restored_at FROM restores";
-        let db = app.db().await?;
-        let rows = async { db.query(&db.prepare_cached(select).await?, &[&cinema.0]).await };
-        Ok(Self(
-            rows.await.map_err(crate::runtime::outage::db_failed)?.iter().map(|row| row.get(0)).collect(),
-        ))
+        Ok(Self(app.query_cached(select, &[&cinema.0]).await?.iter().map(|row| row.get(0)).collect()))
     }
 
     /// The series of what `journal` has numbered at this time: `name`, with the last restore that could have lost some of it.
-    pub(crate) fn series(&self, name: impl std::fmt::Display, journal: ShowId, at: Timestamp) -> String {
+    pub(crate) fn series(&self, name: impl std::fmt::Display, journal: JournalId, at: Timestamp) -> String {
         let created = Timestamp::from_millisecond((journal.0.as_u128() >> 80) as i64).unwrap_or_default();
-        let first_sale = if journal.is_day() { created - DAY_LEAD } else { created };
+        let first_sale = if let JournalKind::Day(_) = journal.kind() { created - DAY_LEAD } else { created };
         match self.0.iter().filter(|restored| (first_sale..=at).contains(restored)).max() {
             Some(restored) => format!("{name}-R{}", restored.strftime("%y%m%d%H%M%S")),
             None => name.to_string(),
@@ -72,8 +66,8 @@ mod tests {
     fn a_restore_renames_only_series_that_can_have_lost_receipts() {
         let time = |text: &str| format!("2026-12-{text}:00Z").parse::<Timestamp>().unwrap();
         let restores = Restores(vec![time("18T20:30"), time("18T12:00")]);
-        let show = |created| ShowId(uuid::Uuid::from_u128((time(created).as_millisecond() as u128) << 80));
-        let day = |day| CinemaId::new(&"eu".parse().unwrap()).day(jiff::civil::date(2026, 12, day));
+        let show = |created| JournalId(uuid::Uuid::from_u128((time(created).as_millisecond() as u128) << 80));
+        let day = |day| CinemaId::new(&"eu".parse().unwrap()).day(jiff::civil::date(2026, 12, day)).into();
         for (journal, at, series) in [
             (show("10T09:00"), "18T11:59", "s"),
             (show("10T09:00"), "18T12:01", "s-R261218120000"),

@@ -21,6 +21,7 @@ pub(super) struct Restore {
 
 impl Record for Restore {
     const KIND: &'static str = "restore";
+    const TABLE: &'static str = "cinema_restores";
 
     fn key(&self, _: &Owner) -> String {
         self.at.to_string()
@@ -29,14 +30,7 @@ impl Record for Restore {
     async fn write(&self, tables: &Tables<'_>) -> anyhow::Result<()> {
         let insert =
             "INSERT INTO cinema_restores (cinema_id, restored_at) VALUES ($1, $2) ON CONFLICT DO NOTHING";
-        tables.db.execute(insert, &[&tables.owner.cinema()?.0, &self.at]).await?;
-        Ok(())
-    }
-
-    async fn clear(tables: &Tables<'_>) -> anyhow::Result<()> {
-        let delete = "DELETE FROM cinema_restores WHERE cinema_id = $1";
-        tables.db.execute(delete, &[&tables.owner.cinema()?.0]).await?;
-        Ok(())
+        tables.execute(insert, &[&tables.owner.cinema()?.0, &self.at]).await
     }
 
     async fn existing(app: &App, owner: &Owner) -> anyhow::Result<Vec<Self>> {

@@ -14,8 +14,9 @@ use http::StatusCode;
 use crate::catalogue::cinemas;
 use crate::runtime::app::App;
 
-fn home_of(app: &App, cinema: CinemaId) -> Option<RegionName> {
-    app.regions().into_iter().find(|region| cinema.is_home(region))
+async fn place_of(app: &App, authorized: &Authorized, cinema: CinemaId) -> Result<Place, Problem> {
+    let company = if authorized.companies().is_empty() { None } else { company_of(app, cinema).await? };
+    Ok(Place { region: app.home_region(cinema.records()), company, cinema: Some(cinema) })
 }
 
 /// `None` if there is no such cinema, and 503 if this region cannot tell.
@@ -37,8 +38,7 @@ pub async fn company_of(app: &App, cinema: CinemaId) -> Result<Option<CompanyId>
 
 /// 403 unless a role allows the route's action in this cinema.
 pub async fn require_for(app: &App, authorized: &Authorized, cinema: CinemaId) -> Result<(), Problem> {
-    let company = if authorized.companies().is_empty() { None } else { company_of(app, cinema).await? };
-    authorized.require_at(&Place { region: home_of(app, cinema), company, cinema: Some(cinema) })
+    authorized.require_at(&place_of(app, authorized, cinema).await?)
 }
 
 /// Whether a role allows this in the cinema.
@@ -49,12 +49,7 @@ pub async fn may_for(
     resource: &str,
     action: &str,
 ) -> Result<bool, Problem> {
-    let company = if authorized.companies().is_empty() { None } else { company_of(app, cinema).await? };
-    Ok(authorized.may_at(
-        &Place { region: home_of(app, cinema), company, cinema: Some(cinema) },
-        resource,
-        action,
-    ))
+    Ok(authorized.may_at(&place_of(app, authorized, cinema).await?, resource, action))
 }
 
 /// The cinemas in which a caller has a right.

@@ -172,7 +172,7 @@ async fn assert_reach(books: &Books, sales: &[Sale], grant: (CompanyId, Option<C
 async fn scoped_staff_reach_exactly_their_cinemas() {
     let books = Books::open(Value::Null).await;
     let office = &books.office;
-    office.provider.refunds_end_as(domain::refund_steps::Refunded::Failed("card_closed".into()));
+    office.provider.refunds_end_as(domain::work::Refunded::Failed("card_closed".into()));
     let (ours, theirs) = (office.region.company("Ours").await, office.region.company("Theirs").await);
     let sales = [
         sale(&books, "Rex", ours).await,
@@ -241,7 +241,7 @@ async fn a_failed_look_up_is_no_refusal_and_concerns_only_scoped_staff() {
 #[tokio::test(flavor = "multi_thread")]
 async fn an_audit_line_names_its_cinema_and_company_only_if_the_region_has_them() {
     let books = Books::open(Value::Null).await;
-    books.office.provider.refunds_end_as(domain::refund_steps::Refunded::Failed("card_closed".into()));
+    books.office.provider.refunds_end_as(domain::work::Refunded::Failed("card_closed".into()));
     let (app, company) = (&books.office.region.app, CompanyId::FIRST);
     let sale = sale(&books, "Rex", company).await;
     let unknown = CinemaId::new(app.region()).to_string();

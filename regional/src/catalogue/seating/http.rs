@@ -4,21 +4,17 @@ use axum::extract::State;
 use axum::response::Response;
 use common::authz::Authorized;
 use common::http::{Json, OptionalIdempotencyKey, Path, Query};
-use common::problem::ProblemDetails;
 use common::{HallId, Problem, ReservationId, ShowId};
-use domain::{CommandRecord, Show};
+use domain::{Aggregate, CommandRecord, Show};
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::prepare::{HallRequest, events, validate};
+use super::prepare::{HallRequest, validate};
 use super::view::HallChangeView;
-use crate::catalogue::shows::{Occupancy, ShowPatch, book_hall, keep_booking, require_free};
+use crate::catalogue::shows::{Occupancy, ShowPatch, book_hall, keep_booking, rehearse, require_free};
 use crate::runtime::app::App;
-use crate::runtime::commands::{
-    CallerContext, CommandOutcome, ErrorResponse, RequestOrigin, mark_replayed, send_command,
-    with_show_headers,
-};
+use crate::runtime::commands::{CallerContext, ErrorResponse, send_to_show, with_show_headers};
 
 #[derive(Debug, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -59,22 +55,18 @@ pub struct Proposing {
     request_body = NewHallChange,
     responses(
         (status = 200, description = "The show and the seats of its reservations", body = HallChangeView),
-        (status = 409, description = "`hall-busy`, `bookings-do-not-fit` with `reservations`, `show-changed`, `wrong-state`, `payment-under-way` for a reservation that does not fit, `upgrade-not-finished`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`hall-busy`, `bookings-do-not-fit` with `reservations`, `show-changed`, `wrong-state`, `payment-under-way` for a reservation that does not fit, `upgrade-not-finished`"),
     )
 )]
 pub async fn change_hall(
     State(app): State<App>,
     authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(id): Path<ShowId>,
     Query(query): Query<Proposing>,
     OptionalIdempotencyKey(key): OptionalIdempotencyKey,
     Json(body): Json<NewHallChange>,
 ) -> Result<Response, ErrorResponse> {
-    if !id.is_show() {
-        return Err(Problem::not_found("show").into());
-    }
     let cancel = body.cancel.clone().unwrap_or_default();
     if !cancel.is_empty() && !authorized.may_here("reservation", "cancel") {
         return Err(Problem::forbidden().into());
@@ -90,24 +82,22 @@ pub async fn change_hall(
 
     let prepared = validate(&app, &show, &hall, &patch).await?;
     let operation = format!("POST /v1/shows/{id}/change-hall");
-    let caller = CallerContext::new(&authorized, origin, true);
     let request = caller.request(prepared.command, key.as_deref(), &operation, &body)?;
     let needs_booking = !prepared.after.is_within(prepared.before);
     if needs_booking {
         book_hall(&app, id, prepared.after).await?;
     }
-    let sent = send_command(&app, id, request).await;
+    let sent = send_to_show(&app, id, request).await;
     if needs_booking && sent.as_ref().is_err_and(|refused| refused.status().is_client_error()) {
         // After an unknown outcome, both bookings stay.
         keep_booking(&app, id, Some(handle.read(Occupancy::of))).await;
     }
-    let CommandOutcome { handle, group, repeated } = sent?;
-    keep_booking(&app, id, Some(handle.read(Occupancy::of))).await;
+    let outcome = sent?;
+    keep_booking(&app, id, Some(outcome.handle.read(Occupancy::of))).await;
     app.corrections_due.wake();
-    let events = group.as_ref().map_or(&[][..], |group| group.events.as_slice());
-    let view = handle.read(|after| HallChangeView::of(after, events, show.blocks.len()));
-    let response = with_show_headers(&handle, Json(view));
-    Ok(if repeated { mark_replayed(response) } else { response })
+    let events = outcome.group.as_ref().map_or(&[][..], |group| group.events.as_slice());
+    Ok(outcome
+        .respond(Json(outcome.handle.read(|after| HallChangeView::of(after, events, show.blocks.len())))))
 }
 
 /// Makes the move in a copy of the show.
@@ -117,14 +107,14 @@ async fn propose(
     hall: HallRequest,
     patch: &ShowPatch,
 ) -> Result<HallChangeView, Problem> {
-    let cancel = show.reservations.values().filter(|order| order.is_live()).map(|order| order.id).collect();
+    let cancel =
+        show.sales.reservations.values().filter(|order| order.is_live()).map(|order| order.id).collect();
     let prepared = validate(app, &show, &HallRequest { cancel, ..hall }, patch).await?;
     if !prepared.after.is_within(prepared.before) {
         require_free(app, show.id(), prepared.after).await?;
     }
-    let events = events(app, &show, prepared.command)?;
-    let record = CommandRecord { at: show.last_at, by: None, key: None, trace: None, from: None, events };
-    let (blocks, seq) = (show.blocks.len(), show.seq + 1);
+    let record = CommandRecord::new(show.head.last_at, rehearse(app, &show, prepared.command)?);
+    let (blocks, seq) = (show.blocks.len(), show.head.seq + 1);
     show.apply(seq, std::slice::from_ref(&record)).map_err(Problem::internal)?;
     Ok(HallChangeView::of(&show, &record.events, blocks))
 }

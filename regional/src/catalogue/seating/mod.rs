@@ -10,18 +10,12 @@ mod tests;
 mod view;
 
 use common::authz::Permission;
-use common::routes;
-use utoipa_axum::router::OpenApiRouter;
 
 pub(crate) use self::prepare::{HallRequest, prepare_move};
-use crate::runtime::app::App;
-use crate::runtime::feature::Feature;
+use crate::runtime::feature::{Feature, router};
 
-pub const FEATURE: Feature = Feature { routes, permissions: PERMISSIONS, ..Feature::NONE };
+pub const FEATURE: Feature =
+    Feature { routes: router![[http::change_hall]], permissions: PERMISSIONS, ..Feature::NONE };
 
 const PERMISSIONS: &[(&str, &str, Permission)] =
     &[("POST", "/v1/shows/{id}/change-hall", Permission::Role("show", "write"))];
-
-fn routes() -> OpenApiRouter<App> {
-    OpenApiRouter::new().routes(routes!(http::change_hall))
-}

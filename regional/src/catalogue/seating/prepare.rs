@@ -1,10 +1,7 @@
 //! Turns the request for a move into its command. Nothing here has an effect.
 
 use common::{FieldError, HallId, Problem, ReservationId};
-use domain::{
-    ChangeHall, Command, CommandRequest, Decision, Event, PlanRow, PriceLine, Show, ShowHall, seat_types,
-    select_prices,
-};
+use domain::{ChangeHall, PlanRow, PriceLine, Show, ShowCommand, ShowHall, seat_types, select_prices};
 use jiff::SignedDuration;
 
 use crate::catalogue::halls::{self, HallForShow};
@@ -28,7 +25,7 @@ impl HallRequest {
 }
 
 pub struct PreparedMove {
-    pub command: Command,
+    pub command: ShowCommand,
     pub before: Occupancy,
     pub after: Occupancy,
 }
@@ -42,18 +39,8 @@ pub async fn prepare_move(
     patch: &ShowPatch,
 ) -> Result<PreparedMove, Problem> {
     let prepared = validate(app, show, hall, patch).await?;
-    events(app, show, prepared.command.clone())?;
+    shows::rehearse(app, show, prepared.command.clone())?;
     Ok(prepared)
-}
-
-/// What the command would append in this state.
-pub(super) fn events(app: &App, show: &Show, command: Command) -> Result<Vec<Event>, Problem> {
-    let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
-    match domain::decide_at(show, &request, common::clock::now().max(show.last_at), app.view.version()) {
-        Decision::Do(events) => Ok(events),
-        Decision::Refuse(refusal) => Err(refusal.into()),
-        Decision::Already | Decision::Repeat { .. } => Ok(Vec::new()),
-    }
 }
 
 /// As [`prepare_move`], but leaves the refusals of the move to the show's leader.
@@ -65,7 +52,7 @@ pub(super) async fn validate(
 ) -> Result<PreparedMove, Problem> {
     app.require_version(domain::versions::PROGRAMME)?;
     let facts = &show.plan.facts;
-    let hall = halls::current(app, request.hall_id).await?.filter(|hall| hall.cinema_id == facts.cinema);
+    let hall = halls::current(app, request.hall_id).await?.filter(|hall| hall.cinema.id == facts.cinema);
     let hall = hall.ok_or_else(|| Problem::invalid("hall_id", "the show's cinema has no such hall"))?;
     let mut free_seating = facts.rules.free_seating;
     // Prices are checked below, against the new seats.
@@ -106,7 +93,7 @@ pub(super) async fn validate(
     let HallForShow { hall_id: id, hall_name: name, layout_version, .. } = hall;
     let hall = ShowHall { id, name, layout_version, free_seating };
     let change = ChangeHall { hall, rows, cancel: request.cancel.clone(), also, chance: rand::random() };
-    Ok(PreparedMove { command: Command::ChangeHall(Box::new(change)), before, after })
+    Ok(PreparedMove { command: ShowCommand::ChangeHall(Box::new(change)), before, after })
 }
 
 /// The card's prices for the new hall, so that no seat is sold at another type's price until the updater comes.

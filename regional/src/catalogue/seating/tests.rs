@@ -10,7 +10,7 @@ use tokio_util::sync::CancellationToken;
 use super::{HallRequest, prepare_move};
 use crate::catalogue::movies::store;
 use crate::catalogue::shows::{self, ShowPatch, book_hall};
-use crate::runtime::commands::{CallerContext, send_command};
+use crate::runtime::commands::{CallerContext, send_to_show};
 use crate::testing::box_office::BoxOffice;
 use crate::testing::{Answer, wait_until};
 
@@ -169,7 +169,7 @@ async fn after_a_crash_the_show_keeps_only_the_hall_that_it_has() {
         if id == moves {
             let caller: CallerContext = serde_json::from_value(json!({})).unwrap();
             assert!(
-                send_command(app, id, caller.request(prepared.command, None, "", &()).unwrap()).await.is_ok()
+                send_to_show(app, id, caller.request(prepared.command, None, "", &()).unwrap()).await.is_ok()
             );
         }
         assert_eq!(house.booked_halls(id).await.len(), 2);

@@ -61,7 +61,7 @@ impl HallChangeView {
         for event in events {
             match event {
                 Event::Reseated { reservation, moves, .. } => {
-                    let order = &show.reservations[reservation];
+                    let order = &show.sales.reservations[reservation];
                     let (from, to): (Vec<u32>, Vec<u32>) = moves.iter().copied().unzip();
                     let rank = |seat: &u32| plan.place(*seat).kind.rank();
                     let were_together = has_no_numbers(&from) || plan.are_together(&from);
@@ -77,7 +77,7 @@ impl HallChangeView {
                     });
                 }
                 Event::Canceled(canceled) => {
-                    let order = &show.reservations[&canceled.reservation];
+                    let order = &show.sales.reservations[&canceled.reservation];
                     let is_for_wheelchair = |seat: &&u32| plan.place(**seat).kind == SeatType::Accessible;
                     unplaced.push(UnplacedBooking {
                         reservation_id: canceled.reservation,

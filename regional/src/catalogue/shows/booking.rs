@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 use common::tasks::Task;
-use common::{HallId, Problem, ShowId};
+use common::{HallId, JournalId, Problem, ShowId};
 use deadpool_postgres::GenericClient;
 use domain::{Created, Show};
 use jiff::Timestamp;
@@ -15,6 +15,7 @@ use tokio_postgres::types::ToSql;
 use super::booking_recovery::require_complete;
 use crate::runtime::app::App;
 use crate::runtime::outage::db_failed;
+use crate::runtime::sql::Params;
 
 /// The time for which a show needs its hall: advertising, film, interval and cleaning.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -134,7 +135,7 @@ pub(super) async fn add_missing(app: &App, client: &impl GenericClient) -> anyho
 
 /// Frees the hall of a show that could not be created. If this fails, the reconciler does it later.
 pub(super) async fn free(app: &App, show: ShowId) {
-    if matches!(app.engine.journal.last(show).await, Ok(0)) {
+    if matches!(app.engine.store.last(show.into()).await, Ok(0)) {
         delete_bookings(app, show, "DELETE FROM hall_bookings WHERE show_id = $1", &[&show.0]).await;
     }
 }
@@ -157,7 +158,7 @@ pub(super) async fn keep_only(app: &App, show: ShowId, kept: Occupancy) {
 
 async fn book_if_missing(app: &App, show: ShowId, wanted: Occupancy) -> Result<(), Problem> {
     let select = "SELECT FROM hall_bookings WHERE show_id = $1 LIMIT 1";
-    let booked = app.db().await?.query_opt(select, &[&show.0]).await.map_err(db_failed)?;
+    let booked = app.query_opt(select, &[&show.0]).await?;
     if booked.is_some() { Ok(()) } else { book(app, show, wanted).await }
 }
 
@@ -165,11 +166,11 @@ async fn book_if_missing(app: &App, show: ShowId, wanted: Occupancy) -> Result<(
 pub async fn require_free(app: &App, show: ShowId, wanted: Occupancy) -> Result<(), Problem> {
     let is_home = show.is_home(app.region());
     let params: [&(dyn ToSql + Sync); 5] = [&show.0, &wanted.hall.0, &wanted.from, &wanted.until, &is_home];
-    let other = app.db().await?.query_opt(IN_THE_WAY, &params).await.map_err(db_failed)?;
+    let other = app.query_opt(IN_THE_WAY, &params).await?;
     if other.is_some() { Err(busy()) } else { Ok(()) }
 }
 
-async fn delete_bookings(app: &App, show: ShowId, delete: &str, params: &[&(dyn ToSql + Sync)]) {
+async fn delete_bookings(app: &App, show: ShowId, delete: &str, params: Params<'_>) {
     let freed = async { anyhow::Ok(app.pool.get().await?.execute(delete, params).await?) };
     if let Err(error) = freed.await {
         tracing::warn!(%error, %show, "cannot free a hall now, the reconciler will retry");
@@ -186,9 +187,9 @@ pub(super) async fn reconcile_bookings(app: App) {
 async fn reconcile(app: &App) -> anyhow::Result<()> {
     let client = app.pool.get().await?;
     let rows = client.query(DOUBTFUL_BOOKINGS, &[]).await?;
-    let mut shows: Vec<ShowId> = rows.iter().map(|row| ShowId(row.get(0))).collect();
+    let mut shows: Vec<JournalId> = rows.iter().map(|row| JournalId(row.get(0))).collect();
     if !shows.is_empty() {
-        let begun = app.engine.journal.epochs(&shows).await?;
+        let begun = app.engine.store.epochs(&shows).await?;
         shows.retain(|show| begun.get(show).is_none_or(|epoch| *epoch == 0));
         let orphans: Vec<uuid::Uuid> = shows.iter().map(|show| show.0).collect();
         client.execute("DELETE FROM hall_bookings WHERE show_id = ANY ($1)", &[&orphans]).await?;

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use common::tasks::Task;
-use common::{Problem, ShowId};
+use common::{JournalId, JournalKind, Problem, RecordsId, ShowId};
 use engine::leaders::LeaderError;
 use futures::StreamExt;
 use replication::Ballot;
@@ -33,7 +33,7 @@ SELECT id, coalesce(h.promised_epoch >= $3, false) AS is_archived, coalesce(h.in
 
 fn incarnation(app: &App) -> i64 {
     // The incarnation is the same for every journal.
-    app.engine.replicas.standing(ShowId(Uuid::nil())).incarnation.cast_signed()
+    app.engine.replicas.standing(JournalId(Uuid::nil())).incarnation.cast_signed()
 }
 
 async fn is_complete(app: &App, incarnation: i64) -> anyhow::Result<bool> {
@@ -77,20 +77,16 @@ impl Recovery {
             self.awaited = None;
             return Ok(());
         }
-        let awaited = self.awaited.get_or_insert_with(|| {
-            home_journals(app)
-                .into_iter()
-                .filter(|journal| journal.is_show())
-                .map(|show| (show, None))
-                .collect()
-        });
+        let awaited = self
+            .awaited
+            .get_or_insert_with(|| home_journals(app).0.into_iter().map(|show| (show, None)).collect());
         let unled = remove_projected(app, awaited, incarnation).await?;
         let ask = |show: ShowId| async move { (show, forward::call(app, show, &Lead).await) };
         let asked = futures::stream::iter(unled).take(MOST_ASKED).map(ask).buffer_unordered(AT_ONCE);
         for (show, answer) in asked.collect::<Vec<_>>().await {
             match answer {
                 Ok(()) => {}
-                Err(LeaderError::NoShow | LeaderError::Archived) => {
+                Err(LeaderError::NoJournal | LeaderError::Archived) => {
                     awaited.remove(&show);
                 }
                 Err(error) => tracing::warn!(%show, %error, "planning waits for a show that cannot be led"),
@@ -98,9 +94,7 @@ impl Recovery {
         }
         if awaited.is_empty() {
             // Planning reads the halls too.
-            let mut of_records = home_journals(app);
-            of_records.retain(|journal| journal.holds_records());
-            for journal in of_records {
+            for journal in home_journals(app).1 {
                 journals::catch_up(app, journal)
                     .await
                     .map_err(|problem| anyhow::Error::msg(problem.detail))?;
@@ -112,9 +106,17 @@ impl Recovery {
     }
 }
 
-fn home_journals(app: &App) -> Vec<ShowId> {
+fn home_journals(app: &App) -> (Vec<ShowId>, Vec<RecordsId>) {
+    let (mut shows, mut records) = (Vec::new(), Vec::new());
     let all = app.regions().into_iter().flat_map(|owner| app.view.owned_by(&owner));
-    all.map(|(journal, _)| journal).filter(|journal| journal.is_home(app.region())).collect()
+    for (journal, _) in all.filter(|(journal, _)| journal.is_home(app.region())) {
+        match journal.kind() {
+            JournalKind::Show(id) => shows.push(id),
+            JournalKind::Records(id) => records.push(id),
+            JournalKind::Day(_) | JournalKind::Book(_) => {}
+        }
+    }
+    (shows, records)
 }
 
 /// Returns the shows that need a leader before they can be projected.
@@ -141,7 +143,7 @@ async fn remove_projected(
             if row.get::<_, i64>("committed") < wanted {
                 unled.push(show);
             } else {
-                app.projection_queue.add(show);
+                app.projection_queue.add(show.into());
             }
         }
     }
@@ -166,6 +168,7 @@ pub(super) struct Lead;
 
 impl Call for Lead {
     const NAME: &'static str = "hall_bookings.lead";
+    type Id = ShowId;
     type Reply = ();
 
     async fn run(&self, app: &App, show: ShowId) -> Result<(), LeaderError> {

@@ -2,17 +2,18 @@
 
 use common::{FieldError, MovieId, Problem};
 use domain::{
-    ChangeShow, Command, CommandRequest, Decision, DetailsPatch, SaleEnds, Show, ShowFilm, ShowFormat,
-    TaxRate, Terms, Visibility,
+    Aggregate, ChangeShow, CommandRequest, Decision, DetailsPatch, Event, SaleEnds, Show, ShowCommand,
+    ShowFilm, ShowFormat, TaxRate, Terms, Visibility,
 };
 use jiff::Timestamp;
-use serde::{Deserialize, Deserializer, Serialize};
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::booking::Occupancy;
 use super::create::{FURTHEST, check_on_sale_at, check_seat_limit, check_ticket_tax, own_prices};
 use super::film;
 use super::view::screening;
+use crate::catalogue::cinemas::model::present;
 use crate::catalogue::price_cards::{self, NewPrice};
 use crate::runtime::app::App;
 use crate::runtime::outage::db_failed;
@@ -95,11 +96,6 @@ pub struct ShowPatch {
     pub if_revision: Option<u32>,
 }
 
-/// Distinguishes `null` from an absent field.
-fn present<'de, D: Deserializer<'de>, T: Deserialize<'de>>(d: D) -> Result<Option<Option<T>>, D::Error> {
-    Option::deserialize(d).map(Some)
-}
-
 pub struct PreparedChange {
     pub command: ChangeShow,
     pub before: Occupancy,
@@ -109,11 +105,17 @@ pub struct PreparedChange {
 /// Checks everything but whether the hall is free, including what the show would refuse in this state. Has no effect.
 pub async fn prepare_change(app: &App, show: &Show, patch: &ShowPatch) -> Result<PreparedChange, Problem> {
     let prepared = validate(app, show, patch).await?;
-    let command = Command::ChangeShow(prepared.command.clone());
-    let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
-    match domain::decide_at(show, &request, common::clock::now().max(show.last_at), app.view.version()) {
+    rehearse(app, show, ShowCommand::ChangeShow(prepared.command.clone()))?;
+    Ok(prepared)
+}
+
+/// The events that the command would cause now.
+pub fn rehearse(app: &App, show: &Show, command: ShowCommand) -> Result<Vec<Event>, Problem> {
+    let now = common::clock::now().max(show.head.last_at);
+    match show.decide_request(&CommandRequest::new(command), now, app.view.version()) {
+        Decision::Do(events) => Ok(events),
         Decision::Refuse(refusal) => Err(refusal.into()),
-        _ => Ok(prepared),
+        Decision::Already | Decision::Repeat { .. } => Ok(Vec::new()),
     }
 }
 

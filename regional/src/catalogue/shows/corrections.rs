@@ -5,17 +5,16 @@
 //! A film that became longer may no longer fit between two shows. The hall's booking grows as far as it can, and
 //! [`conflicts`] lists the shows that overlap, for staff to reschedule.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use anyhow::Context;
 use axum::extract::State;
 use common::http::{Json, Path};
-use common::problem::ProblemDetails;
 use common::tasks::Task;
 use common::{CinemaId, HallId, MovieId, Problem, ShowId};
 use domain::versions::PROGRAMME;
-use domain::{Command, CommandRequest, CorrectableFacts};
+use domain::{CommandRequest, CorrectableFacts, ShowCommand};
 use engine::leaders::LeaderError;
 use futures::StreamExt;
 use jiff::Timestamp;
@@ -28,10 +27,10 @@ use uuid::Uuid;
 use super::updater::Updater;
 use crate::catalogue::cinemas;
 use crate::catalogue::movies::store::{self as movies, StoredFilm};
-use crate::catalogue::price_cards::read_from_home;
+use crate::legacy::remote_cinemas;
 use crate::runtime::app::App;
 use crate::runtime::outage::db_failed;
-use crate::runtime::records;
+use crate::runtime::{records, sql};
 
 /// How often all coming shows are compared. A change of a cinema in this process is noticed immediately.
 const PERIOD: Duration = Duration::from_secs(15);
@@ -71,11 +70,6 @@ SELECT s.id, s.cinema_id, s.movie_id, s.hall_id, c.name AS cinema_name, c.time_z
                    OR m.id IS NOT NULL AND m.age_rating IS DISTINCT FROM s.view->'age_rating'
                       AND (m.country <> '' OR s.view->'age_rating' IS NOT NULL)))
  ORDER BY s.starts_at LIMIT $1";
-
-/// Coming shows of other regions' cinemas, as far as they are in `$1`.
-const OF_OTHER_REGIONS: &str = "
-SELECT id, cinema_id, view->>'cinema_name' AS cinema_name, view->>'time_zone' AS time_zone FROM shows
- WHERE id = ANY($1) AND starts_at > now() AND status = 'scheduled' ORDER BY starts_at LIMIT $2";
 
 /// Extends or shortens bookings to the present length of the film, but never into the next booking of the hall. A show with
 /// two bookings is being changed.
@@ -122,16 +116,16 @@ impl Corrector {
         let mut outdated = self.outdated().await?;
         outdated.extend(super::foreign_films::corrections(&self.app).await?);
         if !records::are_replicated(&self.app) {
-            outdated.extend(self.outdated_of_other_regions().await?);
+            outdated.extend(remote_cinemas::outdated(&self.app, &taken_over(&self.app), MOST).await?);
         }
         futures::stream::iter(outdated)
-            .for_each_concurrent(AT_ONCE, |(show, facts)| self.correct(show, facts))
+            .for_each_concurrent(AT_ONCE, |(show, facts)| {
+                correct(&self.app, show, ShowCommand::CorrectFacts(facts))
+            })
             .await;
         // An old read model would shorten the booking of a show that has just become longer.
         self.app.projection_queue.caught_up().await;
-        let client = self.app.pool.get().await?;
-        client.execute(FIT_BOOKINGS, &[]).await?;
-        drop(client);
+        self.app.pool.get().await?.execute(FIT_BOOKINGS, &[]).await?;
         self.cards.pass(&self.app).await
     }
 
@@ -177,46 +171,6 @@ impl Corrector {
         }
         Ok(Value::Array(films))
     }
-
-    async fn correct(&self, show: ShowId, facts: CorrectableFacts) {
-        let command = Command::CorrectFacts(facts);
-        let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
-        match self.app.engine.leaders.execute(show, request).await {
-            // Another region owns the show, and corrects it.
-            Ok(_) | Err(LeaderError::NotOwner { .. }) => {}
-            Err(error) => tracing::warn!(%show, %error, "cannot correct a show now, will retry"),
-        }
-    }
-
-    /// The shows that this region took over from others, and whose cinema has other data by now. A region that cannot be
-    /// reached is left out. For the time before cinemas are replicated.
-    async fn outdated_of_other_regions(&self) -> anyhow::Result<Vec<(ShowId, CorrectableFacts)>> {
-        let shows = taken_over(&self.app);
-        if shows.is_empty() {
-            return Ok(Vec::new());
-        }
-        let rows = self.app.pool.get().await?.query(OF_OTHER_REGIONS, &[&shows, &MOST]).await?;
-        let mut by_cinema: BTreeMap<CinemaId, Vec<Row>> = BTreeMap::new();
-        for row in rows {
-            by_cinema.entry(CinemaId(row.try_get("cinema_id")?)).or_default().push(row);
-        }
-        let mut outdated = Vec::new();
-        for (id, shows) in by_cinema {
-            let Some(cinema) = read_from_home(&self.app, id).await else { continue };
-            for row in shows {
-                let present: (&str, &str) = (row.try_get("cinema_name")?, row.try_get("time_zone")?);
-                if present != (cinema.name.as_str(), cinema.time_zone.as_str()) {
-                    let facts = CorrectableFacts {
-                        cinema_name: Some(cinema.name.clone()),
-                        time_zone: Some(cinema.time_zone.clone()),
-                        ..CorrectableFacts::default()
-                    };
-                    outdated.push((ShowId(row.try_get("id")?), facts));
-                }
-            }
-        }
-        Ok(outdated)
-    }
 }
 
 /// Brings the cinema's rows up to date. False if that is not possible now.
@@ -233,9 +187,16 @@ pub(super) fn taken_over(app: &App) -> Vec<Uuid> {
     owned.filter(|(show, _)| !show.is_home(app.region())).map(|(show, _)| show.0).collect()
 }
 
+pub(super) async fn correct(app: &App, show: ShowId, command: ShowCommand) {
+    match app.engine.leaders.execute(show, CommandRequest::new(command)).await {
+        // Another region owns the show, and corrects it.
+        Ok(_) | Err(LeaderError::NotOwner { .. }) => {}
+        Err(error) => tracing::warn!(%show, %error, "cannot correct a show now, will retry"),
+    }
+}
+
 fn facts(row: &Row) -> Result<CorrectableFacts, tokio_postgres::Error> {
-    let rating =
-        row.try_get::<_, Option<tokio_postgres::types::Json<_>>>("age_rating")?.map(|rating| rating.0);
+    let rating = sql::json_or_default(row, "age_rating")?;
     Ok(CorrectableFacts {
         cinema_name: row.try_get("cinema_name")?,
         time_zone: row.try_get("time_zone")?,
@@ -299,8 +260,7 @@ SELECT a.hall_id, a.view->>'hall_name' AS hall_name,
     params(("id" = CinemaId, Path)),
     responses(
         (status = 200, description = "The pairs of shows", body = HallConflicts),
-        (status = 421, description = "`not-owner`: the cinema's home region is unavailable",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 421, description = "`not-owner`: the cinema's home region is unavailable"),
     )
 )]
 pub async fn conflicts(
@@ -309,8 +269,7 @@ pub async fn conflicts(
 ) -> Result<Json<HallConflicts>, Problem> {
     cinemas::find(&app, id).await?;
     app.projection_queue.caught_up().await;
-    let db = app.db().await?;
-    let rows = db.query(CONFLICTS, &[&id.0]).await.map_err(db_failed)?;
+    let rows = app.query(CONFLICTS, &[&id.0]).await?;
     let conflicts = rows.iter().map(conflict).collect::<Result<_, _>>().map_err(db_failed)?;
     Ok(Json(HallConflicts { conflicts }))
 }

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use common::{Currency, FieldError, HallId, MovieId, Problem, ShowId, UserId};
+use common::{Currency, FieldError, HallId, MovieId, Problem, ShowId};
 use domain::{
-    CommandRecord, Created, DetailsPatch, Event, PriceLine, Rules, SaleEnds, SeatType, ShowFormat, TaxRate,
-    Visibility, select_prices,
+    CommandRecord, CommandRequest, Created, DetailsPatch, Event, PriceLine, Rules, SaleEnds, SeatType, Show,
+    ShowFormat, TaxRate, Visibility, select_prices,
 };
-use engine::leaders::ShowHandle;
+use engine::leaders::Handle;
 use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -19,21 +19,21 @@ use crate::catalogue::cinemas::ShowDefaults;
 use crate::catalogue::halls::{self, HallForShow};
 use crate::catalogue::price_cards::{self, NewPrice, PriceCard, check_prices};
 use crate::runtime::app::App;
-use crate::runtime::commands::RequestOrigin;
+use crate::runtime::commands::CallerContext;
 use crate::runtime::outage::db_failed;
 
 pub(super) const FURTHEST: SignedDuration = SignedDuration::from_hours(24 * 730);
 
-/// A start in the next year, so that the example in the API document stays valid.
-fn example_start() -> String {
-    format!("{}-12-18T19:30:00Z", common::clock::now().to_zoned(jiff::tz::TimeZone::UTC).year() + 1)
+/// A day of next December, so that the example stays valid.
+pub fn example_start(day: u8) -> String {
+    format!("{}-12-{day}T19:30:00Z", common::clock::now().to_zoned(jiff::tz::TimeZone::UTC).year() + 1)
 }
 
 /// Where a field is absent, the defaults of the hall and of the cinema (`show_defaults`) come before those stated here.
 #[derive(Clone, Debug, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(examples(json!({
-    "hall_id": "hal_06ct9sl7o1ujt2ov06ct9sid08", "movie_id": "mov_06ct9sl7o1ujt2ov06ct9sid08", "starts_at": example_start(),
+    "hall_id": "hal_06ct9sl7o1ujt2ov06ct9sid08", "movie_id": "mov_06ct9sl7o1ujt2ov06ct9sid08", "starts_at": example_start(18),
     "prices": [
         {"seat_type": "standard", "category": "adult", "amount": 1250},
         {"seat_type": "premium", "category": "adult", "amount": 1550}
@@ -131,16 +131,11 @@ impl NewShow {
 }
 
 /// Creates the show and leads it in this process. The caller must have checked the hall's region and the permissions.
-pub async fn create(
-    app: &App,
-    by: UserId,
-    origin: RequestOrigin,
-    new: NewShow,
-) -> Result<ShowHandle, Problem> {
+pub async fn create(app: &App, caller: &CallerContext, new: NewShow) -> Result<Handle<Show>, Problem> {
     let id = ShowId::new(app.region());
     let facts = prepare(app, id, &new).await?;
     booking::book(app, id, Occupancy::of_new(&facts)).await?;
-    let created = begin(app, by, origin, facts).await;
+    let created = begin(app, caller, facts).await;
     if created.is_err() {
         // If this process crashes before, the reconciler frees the hall.
         booking::free(app, id).await;
@@ -155,15 +150,15 @@ pub async fn prepare(app: &App, id: ShowId, new: &NewShow) -> Result<Created, Pr
     let hall = halls::current(app, new.hall_id).await?;
     let hall = hall.ok_or_else(|| Problem::invalid("hall_id", "there is no such hall"))?;
     hall.require_open()?;
-    let movie = film::find(app, hall.cinema_id, new.movie_id).await?;
-    let card = price_cards::get(&app.db().await?, hall.cinema_id).await.map_err(db_failed)?;
+    let movie = film::find(app, hall.cinema.id, new.movie_id).await?;
+    let card = price_cards::get(&app.db().await?, hall.cinema.id).await.map_err(db_failed)?;
     // After a change of the cinema's currency, the card's amounts are wrong until a manager replaces it.
-    let card = card.filter(|card| card.currency == hall.currency);
+    let card = card.filter(|card| card.currency == hall.cinema.currency);
 
     let mut faults = Vec::new();
     let mut fault = |field: String, message: String| faults.push(FieldError { field, message });
     check(new, common::clock::now(), &mut fault);
-    let defaults = hall.cinema.show_defaults.clone().unwrap_or_default();
+    let defaults = hall.cinema.profile.show_defaults.clone().unwrap_or_default();
     let details = new.details(&defaults, &hall).checked(&mut fault);
     let mut facts = facts(app, id, new, &defaults, hall);
     (facts.format, facts.details) = details.applied_to(&facts);
@@ -175,25 +170,20 @@ pub async fn prepare(app: &App, id: ShowId, new: &NewShow) -> Result<Created, Pr
 }
 
 /// Registers the show and begins its journal. The caller has booked the hall.
-pub async fn begin(
-    app: &App,
-    by: UserId,
-    origin: RequestOrigin,
-    facts: Created,
-) -> Result<ShowHandle, Problem> {
+pub async fn begin(app: &App, caller: &CallerContext, facts: Created) -> Result<Handle<Show>, Problem> {
     let id = facts.show;
     #[cfg(any(test, feature = "testing"))]
-    crate::runtime::journals::WithoutRegistry::note(app, id);
-    if app.view.show(id).is_none() {
-        let record = app.registry.create_show(id, app.region()).await.map_err(|error| {
+    crate::runtime::journals::WithoutRegistry::note(app, id.into());
+    if app.view.journal(id.into()).is_none() {
+        let record = app.registry.create_journal(id.into(), app.region()).await.map_err(|error| {
             tracing::warn!(%error, "cannot register a show");
             Problem::unavailable("registry-unavailable", "shows cannot be created at the moment", 2)
         })?;
         app.view.note(record);
     }
     let events = vec![Event::Created(Box::new(facts))];
-    let (at, from) = (common::clock::now(), origin.address.map(|address| address.to_string()));
-    let group = CommandRecord { at, by: Some(by), key: None, trace: origin.trace, from, events };
+    let CommandRequest { by, key, trace, from, .. } = caller.unkeyed(());
+    let group = CommandRecord { at: common::clock::now(), by, key, trace, from, events };
     Ok(app.engine.leaders.create(id, group).await?)
 }
 
@@ -275,18 +265,18 @@ pub(super) fn check_seat_limit(limit: Option<u32>, fault: &mut impl FnMut(String
 fn facts(app: &App, id: ShowId, new: &NewShow, defaults: &ShowDefaults, hall: HallForShow) -> Created {
     let free_seating = new.free_seating.unwrap_or(hall.settings.free_seating);
     Created {
-        cinema_name: hall.cinema_name,
-        address: hall.cinema_address,
-        country: hall.cinema.country,
+        cinema_name: hall.cinema.name,
+        address: hall.cinema.address,
+        country: hall.cinema.profile.country,
         hall: hall.hall_id,
         hall_name: hall.hall_name,
         layout_version: hall.layout_version,
-        time_zone: hall.time_zone,
+        time_zone: hall.cinema.time_zone,
         on_sale_at: new.on_sale_at,
         prices_from_card: new.prices.is_none(),
         rows: hall.layout.plan(free_seating),
         rules: new.rules(defaults, free_seating, app.config.hold_secs),
-        ..Created::blank(id, app.region().clone(), hall.cinema_id, hall.currency, new.starts_at)
+        ..Created::blank(id, app.region().clone(), hall.cinema.id, hall.cinema.currency, new.starts_at)
     }
 }
 
@@ -304,7 +294,7 @@ mod tests {
         let body = json!({"hall_id": facts.hall, "movie_id": facts.movie, "starts_at": facts.starts_at, field: value});
         let new: NewShow = serde_json::from_value(body).unwrap();
         json!(ShowView::of(
-            &Stage::of(facts_with(|rules| *rules = new.rules(&Default::default(), false, 600))).show
+            &Stage::of(facts_with(|rules| *rules = new.rules(&Default::default(), false, 600))).state
         ))
     }
 

@@ -11,7 +11,7 @@ use axum::response::{IntoResponse, Response};
 use common::http::{Conditions, Page, Paging};
 use common::{CinemaId, MovieId, Problem, RegionName};
 use data_encoding::HEXLOWER;
-use domain::{MAX_DELAY_MIN, USUAL_CLEANING_MIN, Visibility};
+use domain::{MAX_DELAY_MIN, Visibility};
 use http::{HeaderValue, StatusCode, header};
 use jiff::Timestamp;
 use jiff::civil::{Date, Time};
@@ -288,16 +288,7 @@ impl RenderedViews {
         }
         let mut view: Map<String, Value> = serde_json::from_str(stored)?;
         view.remove("availability");
-        // These complete the rows that an earlier release writes during an upgrade.
-        view.entry("format").or_insert("2d".into());
-        view.entry("prices_from_card").or_insert(false.into());
-        let formats = Vec::from_iter(view.get("format").filter(|format| **format != "2d").cloned());
-        view.entry("attributes").or_insert(formats.into());
-        view.entry("visibility").or_insert("public".into());
-        view.entry("cleaning_min").or_insert(USUAL_CLEANING_MIN.into());
-        for number in ["advertising_min", "interval_min", "revision"] {
-            view.entry(number).or_insert(0.into());
-        }
+        crate::legacy::show_views::complete(&mut view);
         let object = serde_json::to_string(&view)?;
         let members: Arc<str> = object[1..object.len() - 1].into();
         let (mut views, bytes) = (self.views(), members.len() + OVERHEAD_BYTES);

@@ -10,7 +10,6 @@ mod film;
 mod foreign_films;
 mod http;
 mod list;
-mod problems;
 mod rebooking;
 mod search;
 #[cfg(test)]
@@ -18,27 +17,42 @@ mod tests;
 mod updater;
 pub mod view;
 
+use common::ProblemCode;
 use common::authz::Permission;
-use common::routes;
-use utoipa_axum::router::OpenApiRouter;
 
 pub(crate) use self::booking::{Occupancy, require_free};
 pub(crate) use self::booking_recovery::require_complete as require_bookings;
-pub(crate) use self::change::{PreparedChange, ShowPatch, prepare_change};
+pub(crate) use self::change::{PreparedChange, ShowPatch, prepare_change, rehearse};
 pub(crate) use self::corrections::Corrector;
-pub(crate) use self::create::{NewShow, begin, own_prices, prepare};
+pub(crate) use self::create::{NewShow, begin, example_start, own_prices, prepare};
 pub(crate) use self::http::manage::reason;
 pub use self::http::rendered_maps;
 use self::http::{delay, events, manage, staff};
 pub(crate) use self::rebooking::{book_hall, keep_booking};
 use crate::runtime::app::{App, States};
-use crate::runtime::feature::Feature;
+use crate::runtime::feature::{Feature, router};
 use crate::runtime::forward;
 
 pub const FEATURE: Feature = Feature {
-    routes,
+    routes: router![
+        [http::list, http::post],
+        [http::read, manage::change],
+        [delay::put],
+        [manage::cancel],
+        [manage::block, manage::unblock],
+        [http::seats],
+        [events::watch],
+        [http::best],
+        [staff::list],
+        [corrections::conflicts]
+    ],
     permissions: PERMISSIONS,
-    problems: problems::CODES,
+    problems: &[ProblemCode::new(
+        "hall-busy",
+        &[409],
+        "Another show occupies the hall at that time, including its advertising, interval and cleaning.",
+        "Choose another time or hall.",
+    )],
     calls: &[rebooking::ROUTE, forward::route::<booking_recovery::Lead>()],
     state,
     tasks,
@@ -60,21 +74,6 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/cinemas/{id}/shows", Permission::SignedIn),
     ("GET", "/v1/cinemas/{id}/conflicts", Permission::Role("show", "write")),
 ];
-
-fn routes() -> OpenApiRouter<App> {
-    OpenApiRouter::new()
-        .routes(routes!(http::list, http::post))
-        .routes(routes!(http::read, manage::change))
-        .routes(routes!(delay::put))
-        .routes(routes!(manage::cancel))
-        .routes(routes!(manage::block, manage::unblock))
-        .routes(routes!(http::seats))
-        .routes(routes!(events::watch))
-        .routes(routes!(http::best))
-        .routes(routes!(staff::list))
-        .routes(routes!(corrections::conflicts))
-        .route_layer(axum::middleware::map_request(http::hide_books))
-}
 
 fn state(states: &mut States) {
     states.add(list::RenderedViews::default());

@@ -80,16 +80,14 @@ impl Rebooking {
     async fn here(&self, app: &App) -> Result<(), Problem> {
         match *self {
             Self::Add { show, hall, starts_at, ends_at } => {
-                booking::book(app, show, Occupancy { hall, from: starts_at, until: ends_at + ADDED }).await
+                return booking::book(app, show, Occupancy { hall, from: starts_at, until: ends_at + ADDED })
+                    .await;
             }
-            Self::Keep { show, kept: Some(kept), .. } => {
-                booking::keep_only(app, show, kept).await;
-                Ok(())
-            }
+            Self::Keep { show, kept: Some(kept), .. } => booking::keep_only(app, show, kept).await,
             Self::Keep { show, starts_at, kept: None } => {
-                booking::delete_other_bookings(app, show, starts_at).await;
-                Ok(())
+                booking::delete_other_bookings(app, show, starts_at).await
             }
         }
+        Ok(())
     }
 }

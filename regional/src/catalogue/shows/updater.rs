@@ -4,16 +4,15 @@
 use std::collections::BTreeMap;
 use std::sync::Mutex;
 
-use common::{CinemaId, Money, ShowId};
-use domain::{ChangeShow, Command, CommandRequest, PriceLine, SeatType, ShowFormat, Terms, select_prices};
-use engine::leaders::LeaderError;
+use common::{CinemaId, ShowId};
+use domain::{ChangeShow, PriceLine, ShowCommand, ShowFormat, Terms, select_prices};
+use engine::seat_map::wire::PriceView;
 use futures::StreamExt;
 use jiff::Timestamp;
 use serde::Deserialize;
 use tokio_postgres::types::Json;
-use uuid::Uuid;
 
-use super::corrections::{is_current, taken_over};
+use super::corrections::{correct, is_current, taken_over};
 use super::view::screening;
 use crate::catalogue::price_cards::{self, PriceCard};
 use crate::runtime::app::App;
@@ -41,7 +40,7 @@ pub struct Updater {
 
 impl Updater {
     pub async fn pass(&self, app: &App) -> anyhow::Result<()> {
-        let foreign: Vec<Uuid> = taken_over(app);
+        let foreign = taken_over(app);
         let cinemas = app.pool.get().await?.query(CINEMAS, &[&foreign, &app.region().as_str()]).await?;
         let before = self.current.lock().expect("no code panics while holding it").clone();
         let mut current = BTreeMap::new();
@@ -73,7 +72,7 @@ async fn update_shows(app: &App, cinema: CinemaId, card: &PriceCard) -> anyhow::
         return Ok(outdated);
     }
     futures::stream::iter(changes)
-        .for_each_concurrent(AT_ONCE, |(show, change)| send(app, show, change))
+        .for_each_concurrent(AT_ONCE, |(show, change)| correct(app, show, ShowCommand::ChangeShow(change)))
         .await;
     Ok(outdated)
 }
@@ -81,15 +80,6 @@ async fn update_shows(app: &App, cinema: CinemaId, card: &PriceCard) -> anyhow::
 /// A region that has just returned may have an old card, which must not undo a newer one.
 async fn is_latest(app: &App, cinema: CinemaId, card: &PriceCard) -> anyhow::Result<bool> {
     Ok(is_current(app, cinema).await && price_cards::of_cinema(app, cinema).await?.as_ref() == Some(card))
-}
-
-async fn send(app: &App, show: ShowId, change: ChangeShow) {
-    let command = Command::ChangeShow(change);
-    let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
-    match app.engine.leaders.execute(show, request).await {
-        Ok(_) | Err(LeaderError::NotOwner { .. }) => {}
-        Err(error) => tracing::warn!(%show, %error, "cannot apply a price card now, will retry"),
-    }
 }
 
 /// The part of a show's read model that is compared with the card.
@@ -104,21 +94,14 @@ struct ListedShow {
     attributes: Vec<String>,
     #[serde(default)]
     prices_from_card: bool,
-    prices: Vec<ListedPrice>,
+    prices: Vec<PriceView>,
     terms: Option<Terms>,
-}
-
-#[derive(Deserialize)]
-struct ListedPrice {
-    seat_type: SeatType,
-    category: String,
-    amount: Money,
 }
 
 impl ListedShow {
     /// `None` if the show matches the card. A show that no rule matches keeps its prices.
     fn change_for(&self, card: &PriceCard) -> Option<ChangeShow> {
-        let line = |price: &ListedPrice| PriceLine {
+        let line = |price: &PriceView| PriceLine {
             seat_type: price.seat_type,
             category: price.category.clone(),
             amount: price.amount.amount,

@@ -205,7 +205,7 @@ impl ShowView {
                     amount: show.plan.money(p.amount),
                 })
                 .collect(),
-            terms: show.terms().cloned(),
+            terms: show.sales.terms().cloned(),
             max_seats_per_customer: facts.rules.max_seats_per_customer,
             single_gap_rule: facts.rules.single_gap_rule,
             re_entry: facts.rules.re_entry,

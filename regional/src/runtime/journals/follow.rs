@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
-use common::ShowId;
+use common::RecordsId;
 use common::tasks::Task;
 use futures::{FutureExt, StreamExt};
 
@@ -35,12 +35,13 @@ async fn run(app: App) {
     }
 }
 
-async fn follow(app: &App, journal: ShowId) {
+async fn follow(app: &App, journal: RecordsId) {
     let projected = async {
-        let mut committed = app.engine.journal.committed(journal).await?.unwrap_or(0);
+        let mut committed = app.engine.store.committed(journal.into()).await?.unwrap_or(0);
         // A leader knows of a commit before its store does.
-        if let Some(led) = app.engine.leaders.position_if_led(journal).filter(|led| led.seq > committed)
-            && app.engine.journal.hash_of(journal, led.seq, led.ballot).await?.is_some()
+        if let Some(led) =
+            app.engine.leaders.position_if_led(journal.into()).filter(|led| led.seq > committed)
+            && app.engine.store.hash_of(journal.into(), led.seq, led.ballot).await?.is_some()
         {
             committed = led.seq;
         }
@@ -55,7 +56,7 @@ async fn follow(app: &App, journal: ShowId) {
 struct Sweeper {
     app: App,
     /// The last entry of each journal in which the last pass found it without a committed mark.
-    unmarked: HashMap<ShowId, i64>,
+    unmarked: HashMap<RecordsId, i64>,
 }
 
 impl Sweeper {
@@ -67,7 +68,7 @@ impl Sweeper {
         let before = std::mem::take(&mut self.unmarked);
         let mut unled = Vec::new();
         for row in rows {
-            let journal = ShowId(row.get("show_id"));
+            let journal = RecordsId(row.get("show_id"));
             let [seq, committed, projected] =
                 ["seq", "committed", "projected"].map(|name| row.get::<_, i64>(name));
             if projected < committed {
@@ -80,7 +81,7 @@ impl Sweeper {
         }
         if engine.is_first_process() {
             for journal in unled {
-                if let Err(error) = engine.leaders.position(journal).await {
+                if let Err(error) = engine.leaders.position(journal.into()).await {
                     tracing::warn!(%journal, %error, "cannot lead a journal of records yet");
                 }
             }

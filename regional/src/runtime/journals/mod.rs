@@ -1,17 +1,19 @@
 //! Journals of records, from any region: learn the revision, store after it, and get the records into the local tables. What
-//! the records mean is up to the features, which `Hooks` reach.
+//! the records mean is up to the features, which state their `record_kinds`.
 //!
 //! A request that waits for the tables writes them itself, so it depends on no task and on no pause for sales.
 
 mod calls;
 mod follow;
 mod project;
+pub(crate) mod tables;
 #[cfg(test)]
 mod tests;
 
+use std::fmt::Display;
 use std::time::Duration;
 
-use common::{Problem, ShowId};
+use common::{JournalId, Problem, RecordsId};
 use deadpool_postgres::GenericClient;
 use domain::records::{AuditNote, Record, Store, StoreId, StoreOutcome};
 pub use domain::versions::RECORDS as VERSION;
@@ -49,13 +51,13 @@ pub enum Outcome {
 
 /// Returns the journal's latest revision, once the local tables have it or a later one. 0 if there is no such journal. The
 /// caller must hold no database connection.
-pub fn catch_up(app: &App, journal: ShowId) -> BoxFuture<'_, Result<u64, Problem>> {
+pub fn catch_up(app: &App, journal: RecordsId) -> BoxFuture<'_, Result<u64, Problem>> {
     Box::pin(async move {
         #[cfg(any(test, feature = "testing"))]
-        WithoutRegistry::note(app, journal);
+        WithoutRegistry::note(app, journal.into());
         let revision = match forward::call(app, journal, &ReadRevision).await {
             Ok(revision) => revision,
-            Err(LeaderError::NoShow) => return Ok(0),
+            Err(LeaderError::NoJournal) => return Ok(0),
             Err(error) => return Err(unavailable(journal, error)),
         };
         reach(app, journal, revision.at).await.map_err(|error| unavailable(journal, format!("{error:#}")))?;
@@ -67,7 +69,7 @@ pub fn catch_up(app: &App, journal: ShowId) -> BoxFuture<'_, Result<u64, Problem
 /// creates the journal. The caller must hold no database connection.
 pub fn store(
     app: &App,
-    journal: ShowId,
+    journal: RecordsId,
     after: u64,
     records: Vec<Record>,
     lines: Vec<Line>,
@@ -82,11 +84,11 @@ pub fn store(
         };
         store.check().map_err(|why| Problem::invalid("request", why))?;
         if after == 0 {
-            register(app, journal).await?;
+            register(app, journal.into()).await?;
         }
         let (outcome, revision) = match forward::call(app, journal, &StoreRecords(store)).await {
             Ok(reply) => reply,
-            Err(LeaderError::NoShow) => return Ok(Outcome::Conflict),
+            Err(LeaderError::NoJournal) => return Ok(Outcome::Conflict),
             Err(error) => return Err(error.into()),
         };
         // The outcome is final, whether or not the tables have it yet.
@@ -104,7 +106,7 @@ pub fn store(
 /// The revision that this region's tables have. 0: none.
 pub async fn local_revision(
     client: &impl GenericClient,
-    journal: ShowId,
+    journal: RecordsId,
 ) -> Result<u64, tokio_postgres::Error> {
     let select = client.prepare_cached("SELECT revision FROM record_journals WHERE id = $1").await?;
     Ok(client.query_opt(&select, &[&journal.0]).await?.map_or(0, |row| row.get::<_, i64>(0).unsigned_abs()))
@@ -115,12 +117,12 @@ fn note(Line { actor, action, target, before, after, address, region, .. }: Line
 }
 
 /// Makes a journal known to the registry, unless it is.
-pub(crate) async fn register(app: &App, journal: ShowId) -> Result<(), Problem> {
+pub(crate) async fn register(app: &App, journal: JournalId) -> Result<(), Problem> {
     #[cfg(any(test, feature = "testing"))]
     WithoutRegistry::note(app, journal);
-    if app.view.show(journal).is_none() {
+    if app.view.journal(journal).is_none() {
         let home = app.home_region(journal).ok_or_else(|| Problem::not_found("cinema"))?;
-        let record = app.registry.create_show(journal, &home).await;
+        let record = app.registry.create_journal(journal, &home).await;
         app.view.note(record.map_err(|error| unavailable(journal, error))?);
     }
     Ok(())
@@ -128,9 +130,9 @@ pub(crate) async fn register(app: &App, journal: ShowId) -> Result<(), Problem> 
 
 /// Waits until this region's store has a committed entry, and projects the journal up to it. The store's own committed mark
 /// arrives later, or never if the leader is lost.
-async fn reach(app: &App, journal: ShowId, at: Position) -> anyhow::Result<()> {
+async fn reach(app: &App, journal: RecordsId, at: Position) -> anyhow::Result<()> {
     let reached = async {
-        while app.engine.journal.hash_of(journal, at.seq, at.ballot).await?.is_none() {
+        while app.engine.store.hash_of(journal.into(), at.seq, at.ballot).await?.is_none() {
             tokio::time::sleep(POLL).await;
         }
         // In a task, so that a long journal is finished even if each request gives up before.
@@ -140,7 +142,7 @@ async fn reach(app: &App, journal: ShowId, at: Position) -> anyhow::Result<()> {
     tokio::time::timeout(PATIENCE, reached).await?
 }
 
-fn unavailable(journal: ShowId, error: impl std::fmt::Display) -> Problem {
+fn unavailable(journal: impl Display, error: impl Display) -> Problem {
     tracing::warn!(%journal, %error, "cannot reach a journal of records");
     Problem::unavailable("cinema-unavailable", "this cannot be changed at the moment; repeat the request", 2)
 }
@@ -157,8 +159,8 @@ pub(crate) struct WithoutRegistry(std::sync::OnceLock<()>);
 
 #[cfg(any(test, feature = "testing"))]
 impl WithoutRegistry {
-    pub(crate) fn note(app: &App, journal: ShowId) {
-        if app.state::<Self>().0.get().is_some() && app.view.show(journal).is_none() {
+    pub(crate) fn note(app: &App, journal: JournalId) {
+        if app.state::<Self>().0.get().is_some() && app.view.journal(journal).is_none() {
             engine::testing::owned_by(&app.engine, journal, app.region().as_str(), 1);
         }
     }

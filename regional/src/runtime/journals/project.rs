@@ -5,7 +5,7 @@
 
 use anyhow::ensure;
 use common::version::READ_MODELS;
-use common::{AuditId, JournalKind, ShowId};
+use common::{AuditId, RecordsId};
 use deadpool_postgres::Transaction;
 use domain::Event;
 use domain::records::AuditNote;
@@ -13,6 +13,7 @@ use engine::journal::Decoded;
 use futures::TryStreamExt;
 use tokio::sync::Semaphore;
 
+use super::tables;
 use crate::runtime::app::App;
 use crate::runtime::audit::{self, Line};
 
@@ -41,7 +42,7 @@ impl Default for Permits {
 }
 
 /// Projects the entries up to `seq`, which must be committed and in this region's store.
-pub(super) async fn up_to(app: &App, journal: ShowId, seq: u64) -> anyhow::Result<()> {
+pub(super) async fn up_to(app: &App, journal: RecordsId, seq: u64) -> anyhow::Result<()> {
     let is_there = {
         let client = app.pool.get().await?;
         let select =
@@ -53,11 +54,11 @@ pub(super) async fn up_to(app: &App, journal: ShowId, seq: u64) -> anyhow::Resul
 }
 
 /// Replaces all rows of a journal that was projected before.
-pub async fn rewrite(app: &App, journal: ShowId) -> anyhow::Result<()> {
+pub async fn rewrite(app: &App, journal: RecordsId) -> anyhow::Result<()> {
     project(app, journal, 0, true).await
 }
 
-async fn project(app: &App, journal: ShowId, upto: u64, is_rewrite: bool) -> anyhow::Result<()> {
+async fn project(app: &App, journal: RecordsId, upto: u64, is_rewrite: bool) -> anyhow::Result<()> {
     let _permit = app.state::<Permits>().0.acquire().await?;
     let mut client = app.pool.get().await?;
     let db = client.transaction().await?;
@@ -73,16 +74,16 @@ async fn project(app: &App, journal: ShowId, upto: u64, is_rewrite: bool) -> any
     }
     // Without a position, the rows may be those of entries that the store has dropped.
     if after == 0 && revision > 0 {
-        app.hooks.clear_records(app, &db, journal).await?;
+        tables::clear(app, &db, journal).await?;
         revision = 0;
     }
     let (before, mut last) = (revision, after);
     while last < upto {
-        let page = app.engine.journal.entries(journal, last, upto.min(last + PAGE)).await?;
+        let page = app.engine.store.entries(journal.into(), last, upto.min(last + PAGE)).await?;
         let page: Vec<Decoded> = page.try_collect().await?;
         ensure!(!page.is_empty(), "the journal ends at {last} here, but {upto} is committed");
         for entry in &page {
-            write_entry(app, &db, entry, &mut revision).await?;
+            write_entry(app, &db, journal, entry, &mut revision).await?;
             last = entry.seq;
         }
     }
@@ -90,7 +91,7 @@ async fn project(app: &App, journal: ShowId, upto: u64, is_rewrite: bool) -> any
     db.execute(ADVANCE, &[&journal.0, &seq, &number, &is_whole, &READ_MODELS]).await?;
     db.commit().await?;
     if revision > before || is_whole {
-        app.hooks.records_written(app, journal);
+        tables::written(app, journal);
         app.audit_sender.wake();
     }
     Ok(())
@@ -99,6 +100,7 @@ async fn project(app: &App, journal: ShowId, upto: u64, is_rewrite: bool) -> any
 async fn write_entry(
     app: &App,
     db: &Transaction<'_>,
+    journal: RecordsId,
     entry: &Decoded,
     revision: &mut u64,
 ) -> anyhow::Result<()> {
@@ -106,16 +108,14 @@ async fn write_entry(
         for event in &group.events {
             let Event::Stored(store) = event else { continue };
             ensure!(store.after == *revision, "entry {} does not follow revision {revision}", entry.seq);
-            app.hooks.write_records(app, db, entry.show, &store.records).await?;
+            tables::write(app, db, journal, &store.records).await?;
             let line = |(n, note): (usize, &AuditNote)| {
                 let AuditNote { actor, action, target, before, after, address, region } = note.clone();
-                let id = AuditId(audit::event_id(PURPOSE, entry.show, entry.seq, index, n, group.at));
+                let id = AuditId(audit::event_id(PURPOSE, entry.journal, entry.seq, index, n, group.at));
                 Line { id, at: group.at, actor, action, target, before, after, address, region }
             };
             let lines: Vec<Line<String>> = store.audit.iter().enumerate().map(line).collect();
-            let cinema =
-                if let JournalKind::Cinema(cinema) = entry.show.kind() { Some(cinema) } else { None };
-            audit::put_for(db, cinema, &lines).await?;
+            audit::put_for(db, journal.cinema(), &lines).await?;
             *revision += 1;
         }
     }

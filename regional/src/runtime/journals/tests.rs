@@ -6,11 +6,11 @@ use serde_json::json;
 use super::*;
 use crate::testing::{TestRegion, region, wait_until};
 
-async fn cinema(test: &TestRegion) -> (ShowId, u64) {
+async fn cinema(test: &TestRegion) -> (RecordsId, u64) {
     let cinema = json!({"name": "Rex", "address": "1 Main Street", "latitude": 48.0, "longitude": 2.0,
                         "time_zone": "Europe/Paris", "currency": "EUR"});
     let id: CinemaId = test.write("POST", "/v1/cinemas", cinema).await.id().parse().unwrap();
-    (id.journal(), catch_up(&test.app, id.journal()).await.unwrap())
+    (id.records(), catch_up(&test.app, id.records()).await.unwrap())
 }
 
 fn hall(name: &str) -> Vec<Record> {
@@ -38,7 +38,7 @@ async fn run(app: &App, statements: &str) {
 async fn of_rival_stores_one_counts_and_a_replay_gives_the_same_rows_and_lines() {
     let test = TestRegion::start(None).await;
     let (app, (journal, revision)) = (&test.app, cinema(&test).await);
-    assert_eq!(catch_up(app, CinemaId::new(&region("eu")).journal()).await.unwrap(), 0);
+    assert_eq!(catch_up(app, CinemaId::new(&region("eu")).records()).await.unwrap(), 0);
     let line = || vec![Line::new(app.region(), None, "192.0.2.1".into(), "hall.create", "one".into())];
     let rivals = (0..6).map(|_| store(app, journal, revision, hall("1"), line()));
     let outcomes = futures::future::try_join_all(rivals).await.unwrap();

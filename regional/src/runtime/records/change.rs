@@ -6,15 +6,16 @@ use std::sync::{Arc, Mutex, Weak};
 use std::time::Duration;
 
 use common::backoff::Backoff;
-use common::{CinemaId, Problem, ShowId};
+use common::{CinemaId, Problem, RecordsId};
 use domain::records::Record as Stored;
 use serde_json::Value;
 use tokio::sync::OwnedMutexGuard;
 
-use super::tables::{self, Rejection};
-use super::{Owner, Record, adoption, are_replicated, direct, home_of};
+use super::{Owner, Record, are_replicated, home_of};
+use crate::legacy::records::{adoption, direct};
 use crate::runtime::app::App;
 use crate::runtime::audit::Line;
+use crate::runtime::journals::tables::{self, Rejection};
 use crate::runtime::journals::{self, Outcome};
 use crate::runtime::record_kinds::encode;
 
@@ -51,11 +52,11 @@ impl Change {
         self
     }
 
-    pub(super) fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.records.is_empty() && self.lines.is_empty()
     }
 
-    pub(super) fn encoded(self, owner: &Owner) -> Result<(Vec<Stored>, Vec<Line>), Problem> {
+    pub(crate) fn encoded(self, owner: &Owner) -> Result<(Vec<Stored>, Vec<Line>), Problem> {
         let records: serde_json::Result<_> = self.records.iter().map(|encode| encode(owner)).collect();
         Ok((records.map_err(Problem::internal)?, self.lines))
     }
@@ -63,14 +64,14 @@ impl Change {
 
 /// The locks of the journals that this process is changing.
 #[derive(Default)]
-pub(super) struct Turns(Mutex<HashMap<ShowId, Weak<tokio::sync::Mutex<()>>>>);
+pub(crate) struct Turns(Mutex<HashMap<RecordsId, Weak<tokio::sync::Mutex<()>>>>);
 
 impl Turns {
-    pub(super) async fn take(&self, journal: ShowId) -> Result<OwnedMutexGuard<()>, Problem> {
+    pub(crate) async fn take(&self, journal: RecordsId) -> Result<OwnedMutexGuard<()>, Problem> {
         tokio::time::timeout(PATIENCE, self.lock_of(journal).lock_owned()).await.map_err(|_| busy())
     }
 
-    fn lock_of(&self, journal: ShowId) -> Arc<tokio::sync::Mutex<()>> {
+    fn lock_of(&self, journal: RecordsId) -> Arc<tokio::sync::Mutex<()>> {
         let mut locks = self.0.lock().expect("no code panics while holding it");
         locks.retain(|_, lock| lock.strong_count() > 0);
         let lock = locks.get(&journal).and_then(Weak::upgrade).unwrap_or_default();
@@ -79,7 +80,7 @@ impl Turns {
     }
 }
 
-pub(super) fn busy() -> Problem {
+pub(crate) fn busy() -> Problem {
     Problem::unavailable("cinema-unavailable", "other changes are under way; repeat the request", 1)
 }
 
@@ -141,7 +142,7 @@ where
 
 async fn store(
     app: &App,
-    journal: ShowId,
+    journal: RecordsId,
     after: u64,
     records: Vec<Stored>,
     lines: Vec<Line>,

@@ -1,10 +1,12 @@
-//! Reading an owner's rows in any region, and the responses when only its home region can help.
+//! Reading a cinema's rows in any region, and the responses when only its home region can help.
 
-use common::{Problem, RegionName};
+use common::{CinemaId, Problem, RegionName};
 use raft::client::RegionState;
 
-use super::{Owner, are_replicated};
+use super::are_replicated;
 use crate::runtime::app::App;
+use crate::runtime::audit::Line;
+use crate::runtime::commands::CallerContext;
 use crate::runtime::journals;
 
 /// The region with this tag. 404 for `what` if there is none, or if it was removed with its cinemas.
@@ -31,10 +33,9 @@ pub fn home_away(home: &RegionName, what_waits: &str) -> Problem {
 }
 
 /// Waits until the local tables have everything that the owner's journal has committed.
-pub async fn catch_up(app: &App, owner: impl Into<Owner>) -> Result<(), Problem> {
+pub async fn catch_up(app: &App, cinema: CinemaId) -> Result<(), Problem> {
     if are_replicated(app) {
-        let journal = owner.into().journal();
-        journals::catch_up(app, journal).await?;
+        journals::catch_up(app, cinema.records()).await?;
     }
     Ok(())
 }
@@ -43,33 +44,41 @@ pub async fn catch_up(app: &App, owner: impl Into<Owner>) -> Result<(), Problem>
 /// or this region may still recover.
 pub async fn find<T: Send, F>(
     app: &App,
-    owner: impl Into<Owner>,
+    cinema: CinemaId,
     get: impl Fn() -> F + Send + Sync,
 ) -> Result<Option<T>, Problem>
 where
     F: Future<Output = Result<Option<T>, Problem>> + Send,
 {
-    let owner: Owner = owner.into();
     let found = get().await?;
-    if found.is_some() || app.view.show(owner.journal()).is_none() {
+    if found.is_some() || app.view.journal(cinema.records().into()).is_none() {
         return Ok(found);
     }
-    catch_up(app, owner).await?;
+    catch_up(app, cinema).await?;
     get().await
 }
 
 /// Like [`find`], with the response for a missing `what`.
 pub async fn read<T: Send, F>(
     app: &App,
-    owner: impl Into<Owner>,
+    cinema: CinemaId,
     what: &str,
     get: impl Fn() -> F + Send + Sync,
 ) -> Result<T, Problem>
 where
     F: Future<Output = Result<Option<T>, Problem>> + Send,
 {
-    let owner: Owner = owner.into();
-    let tag = owner.home_tag();
+    let tag = cinema.home_tag();
     home_of(app, tag, what)?;
-    find(app, owner, get).await?.ok_or_else(|| elsewhere(app, tag, what))
+    find(app, cinema, get).await?.ok_or_else(|| elsewhere(app, tag, what))
+}
+
+pub fn audit_line(
+    app: &App,
+    cinema: CinemaId,
+    caller: &CallerContext,
+    action: &'static str,
+    target: impl std::fmt::Display,
+) -> Result<Line, Problem> {
+    Ok(caller.line(&home_of(app, cinema.home_tag(), "cinema")?, action, target))
 }

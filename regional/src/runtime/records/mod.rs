@@ -2,26 +2,23 @@
 //!
 //! A handler in any region passes its decision to [`change`]. Plain reads use the local tables, and wait for no leader.
 //! Until the platform version that has these journals is in force, the same records go straight to the home region's tables
-//! (`direct`); afterwards the rows become the first records of a journal (`adoption`).
+//! and afterwards the rows become the first records of a journal (`legacy::records`).
 //!
 //! Invariant: once a journal is complete, only its records change the owner's rows, in every region and in the same order.
 
-mod adoption;
 mod change;
-mod direct;
 mod home;
 mod new_ids;
-mod tables;
 #[cfg(test)]
 mod tests;
 
 use common::ProblemCode;
 
-pub use self::adoption::count_unadopted;
+pub(crate) use self::change::Turns;
 pub use self::change::{Change, change, create};
-pub use self::home::{catch_up, elsewhere, find, home_away, home_of, read};
+pub use self::home::{audit_line, catch_up, elsewhere, find, home_away, home_of, read};
 pub use self::new_ids::NewId;
-pub use self::tables::{clear, write, written};
+use crate::legacy::records::{adoption, direct};
 use crate::runtime::app::{App, States};
 use crate::runtime::feature::Feature;
 use crate::runtime::journals;
@@ -52,7 +49,7 @@ pub fn are_replicated(app: &App) -> bool {
 }
 
 fn state(states: &mut States) {
-    states.add(change::Turns::default());
+    states.add(Turns::default());
     states.add(direct::Permits::default());
 }
 

@@ -48,8 +48,7 @@ impl NewId {
         let select = format!(
             "SELECT id FROM {table} WHERE id >= $1 AND substring(uuid_send(id) FROM 7 FOR 8) = $2 LIMIT 1"
         );
-        let row =
-            app.db().await?.query_opt(select.as_str(), &[&oldest_id(), &mark]).await.map_err(db_failed)?;
+        let row = app.query_opt(select.as_str(), &[&oldest_id(), &mark]).await?;
         Ok(row.map(|row| row.get(0)))
     }
 

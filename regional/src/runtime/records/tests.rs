@@ -6,9 +6,11 @@ use common::{CinemaId, CompanyId};
 use domain::records::{MAX_RECORDS, Record as Stored};
 use serde_json::{Value, json};
 
-use super::tables::Rejection;
-use super::{Change, Owner, adoption, change, clear, count_unadopted, direct, tables};
+use super::{Change, Owner, change};
+use crate::legacy::records::adoption::count_unadopted;
+use crate::legacy::records::{adoption, direct};
 use crate::runtime::journals;
+use crate::runtime::journals::tables::{self, Rejection, clear};
 use crate::testing::{TestRegion, region};
 
 fn record(kind: &str, key: impl ToString, value: Value) -> Stored {
@@ -22,7 +24,7 @@ fn facts(id: CinemaId, name: &str) -> Stored {
 }
 
 async fn revision(test: &TestRegion, id: CinemaId) -> u64 {
-    journals::catch_up(&test.app, id.journal()).await.unwrap()
+    journals::catch_up(&test.app, id.records()).await.unwrap()
 }
 
 /// A cinema with a price card and a hall with two large layouts, as rows without a journal.
@@ -70,11 +72,11 @@ async fn adoption_puts_all_rows_into_the_journal_also_after_an_interruption() {
     assert_eq!(count_unadopted(app).await.unwrap(), 1);
 
     // An attempt ends after its first part. A rebuild of the read models must then keep the rest.
-    journals::store(app, id.journal(), 0, vec![facts(id, "Rex")], Vec::new()).await.unwrap();
+    journals::store(app, id.records(), 0, vec![facts(id, "Rex")], Vec::new()).await.unwrap();
     let wipe = async || {
         let mut client = app.pool.get().await.unwrap();
         let transaction = client.transaction().await.unwrap();
-        clear(app, &transaction, id.journal()).await.unwrap();
+        clear(app, &transaction, id.records()).await.unwrap();
         transaction.commit().await.unwrap();
     };
     wipe().await;
@@ -128,7 +130,7 @@ async fn a_change_is_decided_again_if_another_process_came_between() {
             }
             2 => {
                 let (after, other) = (revision(&test, id).await, record("price_card", id, json!(read)));
-                journals::store(app, id.journal(), after, vec![other], Vec::new()).await?;
+                journals::store(app, id.records(), after, vec![other], Vec::new()).await?;
             }
             _ => {}
         }
@@ -144,8 +146,8 @@ async fn a_change_is_decided_again_if_another_process_came_between() {
 async fn a_replica_reads_and_changes_a_cinema_but_lists_it_only_in_place_of_its_home() {
     let test = TestRegion::start(None).await;
     let id = CinemaId::new(&region("us"));
-    engine::testing::owned_by(&test.app.engine, id.journal(), "eu", 1);
-    journals::store(&test.app, id.journal(), 0, vec![facts(id, "Roxy")], Vec::new()).await.unwrap();
+    engine::testing::owned_by(&test.app.engine, id.records(), "eu", 1);
+    journals::store(&test.app, id.records(), 0, vec![facts(id, "Roxy")], Vec::new()).await.unwrap();
     let token = format!("Bearer {}", test.manager("us"));
     let post = async |path: &str, body: Value| {
         test.send("POST", path, &[("authorization", &token)], Some(body)).await
@@ -154,7 +156,7 @@ async fn a_replica_reads_and_changes_a_cinema_but_lists_it_only_in_place_of_its_
         (format!("/v1/cinemas/{id}/halls"), json!({"name": "1", "grid": {"rows": 1, "seats": 2}}));
     assert_eq!(post(&halls, hall.clone()).await.status, 421, "only the home region can finish the adoption");
 
-    journals::store(&test.app, id.journal(), 1, vec![tables::completion()], Vec::new()).await.unwrap();
+    journals::store(&test.app, id.records(), 1, vec![tables::completion()], Vec::new()).await.unwrap();
     let hall = post(&halls, hall).await;
     assert!(hall.id().parse::<common::HallId>().unwrap().is_home(&region("us")));
     let read = test.get(&format!("/v1/cinemas/{id}")).await.body;

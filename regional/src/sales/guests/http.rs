@@ -16,6 +16,7 @@ use sha2::{Digest, Sha256};
 use super::copies;
 use super::outbox::{self, SealedGuest};
 use crate::runtime::app::App;
+use crate::runtime::global::unavailable;
 use crate::runtime::outage::db_failed;
 use crate::sales::tickets::TicketKeys;
 
@@ -41,7 +42,6 @@ pub async fn open(
     Json(body): Json<NewGuest>,
 ) -> Result<Response, Problem> {
     let NewGuest { email, name } = body.checked()?;
-    let unavailable = |detail: &'static str| Problem::unavailable("global-unavailable", detail, 2);
     if app.view.version() < guests::VERSION {
         return Err(unavailable("until the upgrade is finished, only the global service opens sessions"));
     }

@@ -13,24 +13,18 @@ mod sender;
 mod tests;
 
 use common::authz::Permission;
-use common::routes;
-use utoipa_axum::router::OpenApiRouter;
 
 pub use self::of_account::act_for_guest;
 use crate::runtime::app::App;
-use crate::runtime::feature::Feature;
+use crate::runtime::feature::{Feature, router};
 
 pub const FEATURE: Feature = Feature {
-    routes,
+    routes: router![[http::open]],
     permissions: &[("POST", "/v1/auth/guest", Permission::Public)],
     calls: &[copies::ROUTE],
     tasks,
     ..Feature::NONE
 };
-
-fn routes() -> OpenApiRouter<App> {
-    OpenApiRouter::new().routes(routes!(http::open))
-}
 
 fn tasks(app: &App) {
     tokio::spawn(sender::run(app.clone()));

@@ -8,7 +8,7 @@ use axum::middleware::Next;
 use axum::response::Response;
 use common::authz::Authorized;
 use common::{Problem, UserId};
-use domain::Show;
+use domain::Sales;
 use engine::leaders::LeaderError;
 
 use crate::runtime::app::App;
@@ -34,20 +34,20 @@ pub async fn act_for_guest(
 
 /// The customer of a reservation, payment or ticket.
 async fn customer_of(app: &App, id: &str) -> Result<Option<UserId>, Problem> {
-    let Some(show) = common::ids::show_in(id) else { return Ok(None) };
-    match app.engine.leaders.get(show).await {
-        Ok(handle) => Ok(handle.read(|show| customer_in(show, id))),
-        Err(LeaderError::NoShow) => Ok(None),
+    let Some(journal) = common::ids::journal_in(id) else { return Ok(None) };
+    match app.engine.leaders.get(journal).await {
+        Ok(handle) => Ok(handle.read(|sales| customer_in(sales, id))),
+        Err(LeaderError::NoJournal) => Ok(None),
         Err(error) => Err(error.into()),
     }
 }
 
-fn customer_in(show: &Show, id: &str) -> Option<UserId> {
+fn customer_in(sales: &Sales, id: &str) -> Option<UserId> {
     if let Ok(payment) = id.parse() {
-        show.reservation_of(show.payments.get(&payment)?.value()).customer
+        sales.reservation_of(sales.payments.get(&payment)?.value()).customer
     } else if let Ok(ticket) = id.parse() {
-        show.ticket(ticket)?.0.customer
+        sales.ticket(ticket)?.0.customer
     } else {
-        show.reservations.get(&id.parse().ok()?)?.customer
+        sales.reservations.get(&id.parse().ok()?)?.customer
     }
 }

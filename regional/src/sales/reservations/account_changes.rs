@@ -12,7 +12,7 @@ use common::proto::feed::DescribedCustomers;
 use common::tasks::Task;
 use common::{RefundId, ReservationId, ShowId, UserId, clock};
 use domain::waiting::WaitingCommand;
-use domain::{AddressCorrection, Command, CommandRequest, Reissue};
+use domain::{AddressCorrection, CommandRequest, Reissue, ShowCommand};
 use jiff::Timestamp;
 use tokio_postgres::Row;
 use uuid::Uuid;
@@ -72,12 +72,10 @@ async fn follow(app: &App, accounts: &[Row]) -> anyhow::Result<()> {
         let rows = app.pool.get().await?.query(POSSESSIONS, &[&changed, &clock::now()]).await?;
         for row in rows {
             let show = ShowId(row.get("show_id"));
-            let Some(command) =
-                changes.command(show, &row).filter(|_| app.engine.owns(show) && !show.is_day())
-            else {
+            let Some(command) = changes.command(show, &row).filter(|_| app.engine.owns(show)) else {
                 continue;
             };
-            let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
+            let request = CommandRequest::new(command);
             if let Err(error) = app.engine.leaders.execute(show, request).await {
                 tracing::debug!(%show, ?error, "the change of an account waits for the next pass");
             }
@@ -108,17 +106,18 @@ impl Changes {
     }
 
     /// For a row of [`POSSESSIONS`].
-    fn command(&self, show: ShowId, row: &Row) -> Option<Command> {
+    fn command(&self, show: ShowId, row: &Row) -> Option<ShowCommand> {
         let (customer, chance): (Uuid, u32) = (row.get("customer"), rand::random());
         let order = || ReservationId::of(show, row.get("own"));
         Some(match (row.get::<_, &str>("status"), self.erased.contains(&customer)) {
-            ("waiting", true) => Command::Waiting(WaitingCommand::Leave(UserId(customer))),
-            ("reserved", true) => {
-                Command::Release { reservation: order()?, refund: RefundId::new(show, clock::now(), chance) }
-            }
+            ("waiting", true) => ShowCommand::Waiting(WaitingCommand::Leave(UserId(customer))),
+            ("reserved", true) => ShowCommand::Release {
+                reservation: order()?,
+                refund: RefundId::new(show, clock::now(), chance),
+            },
             ("paid", false) => {
                 let correction = AddressCorrection::OfAccount(*self.corrected.get(&customer)?);
-                Command::Reissue(Reissue { reservation: order()?, correction, chance })
+                ShowCommand::Reissue(Reissue { reservation: order()?, correction, chance })
             }
             _ => return None,
         })

@@ -6,26 +6,23 @@ use axum::extract::State;
 use axum::response::Response;
 use common::authz::Authorized;
 use common::http::{Json, OptionalIdempotencyKey, Path};
-use common::problem::ProblemDetails;
 use common::proto::notices::notices_client::NoticesClient;
 use common::proto::notices::{ConfirmationReply, ConfirmationRequest, Refusal};
 use common::{Problem, ReservationId};
 use domain::{
-    AddressCorrection, Command, Contact, ContactDigest, MoveSeats, Reissue, Reservation, WithId,
+    AddressCorrection, Contact, ContactDigest, MoveSeats, Reissue, Reservation, ShowCommand, WithId,
     acts_as_staff, check_confirmation,
 };
-use http::StatusCode;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::http::respond_with_state;
+use super::http::send_and_respond;
 use super::requests::contact;
 use super::view::ReservationView;
 use crate::catalogue::shows::reason;
 use crate::runtime::app::App;
-use crate::runtime::commands::{
-    CallerContext, CommandOutcome, ErrorResponse, RequestOrigin, mark_replayed, send_command,
-};
+use crate::runtime::commands::{CallerContext, ErrorResponse, RequestOrigin, require_show};
+use crate::runtime::global;
 use crate::sales::access::load_authorized;
 
 const MAX_SEATS: usize = 100;
@@ -70,10 +67,8 @@ struct SeatReplacement {
     request_body = NewSeatMoves,
     responses(
         (status = 200, description = "The reservation with its new seats", body = ReservationView),
-        (status = 403, description = "`forbidden`: only staff can send `reason` or block seats, and not in their own orders",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 409, description = "`seats-unavailable`, `companion-alone` and `single-seat-gap` with `seats`, `not-on-sale`, `wrong-state`, `reservation-expired`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 403, description = "`forbidden`: only staff can send `reason` or block seats, and not in their own orders"),
+        (status = 409, description = "`seats-unavailable`, `companion-alone` and `single-seat-gap` with `seats`, `not-on-sale`, `wrong-state`, `reservation-expired`"),
     )
 )]
 pub async fn move_seats(
@@ -93,7 +88,7 @@ pub async fn move_seats(
         let detail = "only staff can state a reason or block seats, and not in their own orders".to_owned();
         return Err(Problem { detail, ..Problem::forbidden() }.into());
     }
-    let command = Command::MoveSeats(MoveSeats {
+    let command = ShowCommand::MoveSeats(MoveSeats {
         reservation: id,
         moves: body.moves.iter().map(|moved| (moved.from.clone(), moved.to.clone())).collect(),
         reason: if by_staff { reason(body.reason.as_deref().unwrap_or_default())? } else { String::new() },
@@ -104,9 +99,7 @@ pub async fn move_seats(
     let operation = format!("POST /v1/reservations/{id}/moves");
     let caller = CallerContext::new(&authorized, origin, !authorized.is(reservation.buyer()));
     let request = caller.request(command, key.as_deref(), &operation, &body)?;
-    let CommandOutcome { handle, repeated, .. } = send_command(&app, id.show(), request).await?;
-    let response = respond_with_state(&app, &authorized, &handle, id).await?;
-    Ok(if repeated { mark_replayed(response) } else { response })
+    send_and_respond(&app, &authorized, id, request).await
 }
 
 // Not serialisable, like `NewReservation`: a digest for idempotency keys would allow guessing the address.
@@ -138,10 +131,8 @@ struct KeyedConfirmation {
     request_body = NewConfirmation,
     responses(
         (status = 200, description = "The reservation with its present address", body = ReservationView),
-        (status = 409, description = "`not-a-guest`: the customer has an account with a password and changes the address there; `wrong-state`, `reservation-expired`",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 429, description = "`too-many-messages`: too many mails to this address, or by this member of staff",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`not-a-guest`: the customer has an account with a password and changes the address there; `wrong-state`, `reservation-expired`"),
+        (status = 429, description = "`too-many-messages`: too many mails to this address, or by this member of staff"),
     )
 )]
 pub async fn confirm(
@@ -152,14 +143,12 @@ pub async fn confirm(
     OptionalIdempotencyKey(key): OptionalIdempotencyKey,
     Json(body): Json<NewConfirmation>,
 ) -> Result<Response, ErrorResponse> {
-    // The day would refuse only after `global` has taken the address, whose owner could then open a gift card's code.
-    if id.show().is_day() {
-        return Err(Problem::from(domain::Refusal::WrongState(domain::Obstacle::ItemsOnly)).into());
-    }
     let address = contact(body.contact_email.as_deref())?;
-    let handle = app.show_handle(id.show(), "reservation").await?;
+    app.sales(id.journal(), "reservation").await?;
+    // The day would refuse only after `global` has taken the address, whose owner could then open a gift card's code.
+    let handle = require_show(&app, id.journal()).await?;
     let found = handle.read(|show| {
-        let reservation = show.reservations.get(&id)?;
+        let reservation = show.sales.reservations.get(&id)?;
         let checked = check_confirmation(&reservation, address.is_some());
         Some(checked.map(|()| (WithId::to_owned(reservation), show.plan.facts.starts_at)))
     });
@@ -204,16 +193,14 @@ pub async fn confirm(
     let command = match new_contact {
         Some(contact) if may_reissue => {
             let correction = AddressCorrection::OfOrder(contact);
-            Command::Reissue(Reissue { reservation: id, correction, chance: rand::random() })
+            ShowCommand::Reissue(Reissue { reservation: id, correction, chance: rand::random() })
         }
-        contact => Command::RequestConfirmation { reservation: id, contact },
+        contact => ShowCommand::RequestConfirmation { reservation: id, contact },
     };
     let operation = format!("POST /v1/reservations/{id}/confirmation");
     let caller = CallerContext::new(&authorized, origin, true);
     let request = caller.request(command, key.as_deref(), &operation, &keyed)?;
-    let CommandOutcome { handle, repeated, .. } = send_command(&app, id.show(), request).await?;
-    let response = respond_with_state(&app, &authorized, &handle, id).await?;
-    Ok(if repeated { mark_replayed(response) } else { response })
+    send_and_respond(&app, &authorized, id, request).await
 }
 
 /// Whether earlier mails can have gone to another address. The show itself compares an order's own contact.
@@ -222,9 +209,9 @@ async fn may_be_misdirected(app: &App, order: &Reservation, address: &str) -> Re
         return Ok(false);
     }
     let (None, Some(customer)) = (&order.contact, order.customer) else { return Ok(order.contact.is_some()) };
-    let found = super::customers::accounts(app, &[customer]).await.ok_or_else(|| {
-        Problem::unavailable("global-unavailable", "the present address cannot be read at the moment", 2)
-    })?;
+    let found = super::customers::accounts(app, &[customer])
+        .await
+        .ok_or_else(|| global::unavailable("the present address cannot be read at the moment"))?;
     let compared = |address: &str| common::email::canonical(address).to_lowercase();
     Ok(found.customers.iter().any(|account| compared(&account.email) != compared(address)))
 }
@@ -232,20 +219,16 @@ async fn may_be_misdirected(app: &App, order: &Reservation, address: &str) -> Re
 /// Has `global` count the mail for its recipient's limits, and correct the address of a guest. After that the
 /// confirmation follows from the show's journal like any other notice.
 async fn prepare(app: &App, request: ConfirmationRequest) -> Result<(), Problem> {
-    let unavailable = |fault: String| {
-        tracing::warn!(fault, "cannot prepare a confirmation at global");
+    let unavailable = |status: tonic::Status| {
+        tracing::warn!(fault = status.message(), "cannot prepare a confirmation at global");
         let detail = "mails cannot be requested at the moment; nothing was changed";
-        Problem::unavailable("global-unavailable", detail, 2)
+        global::unavailable(detail)
     };
     if !app.config.notices {
         return Err(no_mail());
     }
     let mut client = NoticesClient::new(app.global_channel());
-    let reply = match tokio::time::timeout(PATIENCE, client.prepare_confirmation(request)).await {
-        Ok(Ok(reply)) => reply.into_inner(),
-        Ok(Err(status)) => return Err(unavailable(status.message().to_owned())),
-        Err(_) => return Err(unavailable("no response in time".into())),
-    };
+    let reply = global::within(PATIENCE, client.prepare_confirmation(request)).await.map_err(unavailable)?;
     refused(&reply).map_or(Ok(()), Err)
 }
 
@@ -263,9 +246,7 @@ fn refused(reply: &ConfirmationReply) -> Option<Problem> {
         Refusal::InvalidAddress => Problem::invalid("contact_email", "is not an email address"),
         Refusal::TooManyMessages => {
             let detail = "too many mails were requested for this address; wait before you request another";
-            let mut problem = Problem::new(StatusCode::TOO_MANY_REQUESTS, "too-many-messages", detail);
-            problem.retry_after_secs = Some(reply.retry_after_secs);
-            problem
+            Problem::too_many("too-many-messages", detail, reply.retry_after_secs)
         }
         Refusal::NoMail => no_mail(),
         Refusal::NoAccount => {

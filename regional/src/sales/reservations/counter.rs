@@ -4,17 +4,15 @@ use axum::extract::State;
 use axum::response::Response;
 use common::authz::Authorized;
 use common::http::Path;
-use common::problem::ProblemDetails;
-use common::{Problem, ProblemCode, ReservationId};
-use domain::Command;
+use common::{Problem, ProblemCode, ReservationId, ShowId};
+use domain::{Sales, ShowCommand};
 
 use super::http::respond_with_state;
 use super::keeping::{self, Person};
 use super::view::ReservationView;
 use crate::runtime::app::App;
-use crate::runtime::commands::{CallerContext, CommandOutcome, ErrorResponse, RequestOrigin, send_command};
-use crate::runtime::origin::ClientAddress;
-use crate::sales::access::load_authorized;
+use crate::runtime::commands::{CallerContext, ErrorResponse, RequestOrigin, send_command};
+use crate::sales::access::{load_authorized, read_with_seats};
 
 pub(super) const CODES: &[ProblemCode] = &[ProblemCode::new(
     "email-not-confirmed",
@@ -34,32 +32,33 @@ pub(super) const CODES: &[ProblemCode] = &[ProblemCode::new(
     params(("id" = ReservationId, Path)),
     responses(
         (status = 200, description = "The reservation with its new `expires_at`", body = ReservationView),
-        (status = 403, description = "`email-not-confirmed`, `forbidden`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 403, description = "`email-not-confirmed`, `forbidden`"),
         (status = 409, description = "`counter-not-offered`, `counter-quota-reached`, `seat-limit`, `not-on-sale`, \
-            `address-limit`, `reservation-expired`, `payment-under-way`, `wrong-state`, `upgrade-not-finished`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+            `address-limit`, `reservation-expired`, `payment-under-way`, `wrong-state`, `upgrade-not-finished`"),
     )
 )]
 pub(super) async fn keep(
     State(app): State<App>,
     authorized: Authorized,
     origin: RequestOrigin,
-    ClientAddress(from): ClientAddress,
     Path(id): Path<ReservationId>,
 ) -> Result<Response, ErrorResponse> {
+    let from = origin.public_address();
     let (handle, reservation) = load_authorized(&app, &authorized, id).await?;
     let by_staff = authorized.may_here("reservation", "cancel") && !authorized.is(reservation.buyer());
     let is_only_way =
-        !crate::sales::payments::takes_online(&app, handle.read(|show| show.plan.facts.cinema)).await;
-    let command = Command::KeepForCounter { reservation: id, by_staff, is_only_way };
-    let request = CallerContext::new(&authorized, origin, by_staff).request(command, None, "", &id)?;
-    let CommandOutcome { handle, .. } = if by_staff || reservation.pays_at_counter {
-        send_command(&app, id.show(), request).await?
+        !crate::sales::payments::takes_online(&app, handle.read(|sales| sales.heading.cinema)).await;
+    let command = ShowCommand::KeepForCounter { reservation: id, by_staff, is_only_way };
+    let request = CallerContext::new(&authorized, origin, by_staff).unkeyed(command);
+    let handle = if by_staff || reservation.pays_at_counter {
+        send_command(&app, id.journal(), request).await?.handle
     } else {
-        if let Err(refusal) =
-            handle.read(|show| domain::offers_counter_online(show, &reservation, is_only_way))
-        {
+        let offered = read_with_seats(&handle, |_, show| {
+            let show =
+                show.ok_or(domain::Refusal::CounterNotOffered("only seats can be kept for the counter"))?;
+            domain::offers_counter_online(show, &reservation, is_only_way)
+        });
+        if let Err(refusal) = offered {
             return Err(handle.if_current(Problem::from(refusal)).await.into());
         }
         let customer = authorized.actor()?.user();
@@ -69,7 +68,10 @@ pub(super) async fn keep(
         } else {
             Person::as_stated(&app, customer).await
         };
-        keeping::send(&app, id.show(), (customer, person), from, request).await?
+        keeping::send(&app, ShowId::unchecked(id.journal()), (customer, person), from, request)
+            .await?
+            .handle
+            .narrow::<Sales>()?
     };
     Ok(respond_with_state(&app, &authorized, &handle, id).await?)
 }

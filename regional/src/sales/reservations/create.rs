@@ -5,12 +5,13 @@ use std::net::IpAddr;
 
 use common::authz::Authorized;
 use common::{Problem, ReservationId, ShowId, clock};
-use domain::{Command, CommandRequest, Contact, ContactDigest, ForGuest, OrderedItem, Reserve};
+use domain::{CommandRequest, Contact, ContactDigest, ForGuest, OrderedItem, Reserve, ShowCommand};
 use serde::Serialize;
 
 use super::requests::{BestSeats, NewReservation, WantedSeat, contact, is_for_guest, selection};
+use crate::legacy::reservation_keys;
 use crate::runtime::app::App;
-use crate::runtime::commands::{CallerContext, ErrorResponse};
+use crate::runtime::commands::{CallerContext, ErrorResponse, require_show};
 use crate::runtime::contacts::Details;
 use crate::sales::{access, items};
 
@@ -47,7 +48,7 @@ pub(super) async fn command(
     let mut or_for_guest =
         (by_staff && !is_guest && body.guest.is_none()).then_some(ForGuest { details: None });
     let (contact, details) = if address.is_some() || details.is_some() {
-        let starts_at = app.engine.leaders.get(show).await?.read(|show| show.plan.facts.starts_at);
+        let starts_at = require_show(app, show.into()).await?.read(|show| show.plan.facts.starts_at);
         if let Some(for_guest) = &mut or_for_guest {
             (_, for_guest.details) =
                 app.contacts.encrypt(None, details.as_ref(), id, starts_at, None).await?;
@@ -94,14 +95,14 @@ struct KeyedRequest<'a> {
 /// Adds the caller and the idempotency key to the command.
 pub(super) async fn keyed(
     app: &App,
+    show: ShowId,
     caller: &CallerContext,
     key: &str,
     body: &NewReservation,
     command: Reserve,
-) -> Result<CommandRequest, ErrorResponse> {
-    let show = command.id.show();
+) -> Result<CommandRequest<ShowCommand>, ErrorResponse> {
     let operation = format!("POST /v1/shows/{show}/reservations");
-    let mut keyed = KeyedRequest {
+    let keyed = KeyedRequest {
         seats: &body.seats,
         best: &body.best,
         items: body.items.as_deref(),
@@ -109,16 +110,10 @@ pub(super) async fn keyed(
         guest: body.guest,
         details: command.details.as_ref().map(Contact::digest),
     };
-    let mut request = caller.request(Command::Reserve(command), Some(key), &operation, &keyed)?;
+    let mut request = caller.request(ShowCommand::Reserve(command), Some(key), &operation, &keyed)?;
     if let Some(typed) = &body.contact_email {
-        // Version 1 bound its keys to the address as it was typed, also in a customer's own reservation.
-        let handle = app.engine.leaders.get(show).await?;
-        let starts_at = handle.read(|show| show.plan.facts.starts_at);
-        keyed.contact = app.contacts.digest(typed.trim(), show, starts_at);
-        let as_typed = caller.key(key, &operation, &keyed)?;
-        if handle.read(|show| show.has_executed(as_typed)) {
-            request.key = Some(as_typed);
-        }
+        let key_with = |contact| caller.key(key, &operation, &KeyedRequest { contact, ..keyed });
+        request.key = reservation_keys::used_key(app, show, typed, key_with).await?.or(request.key);
     }
     Ok(request)
 }

@@ -10,10 +10,11 @@ use common::proto::feed::{
     Customer, DescribeCustomersRequest, DescribedCustomers, FindCustomersRequest, FoundCustomers,
 };
 use common::search_terms::{MAX_LOOKED_UP, Terms};
-use common::{ShowId, UserId};
+use common::{JournalId, UserId};
 
 use super::view::{CustomerView, ReservationView};
 use crate::runtime::app::App;
+use crate::runtime::global;
 
 /// Staff get the rest of the response without `global`, before the gateway stops waiting for this region.
 const PATIENCE: Duration = Duration::from_secs(1);
@@ -24,7 +25,7 @@ pub(super) async fn reveal(
     app: &App,
     authorized: &Authorized,
     views: &mut [ReservationView],
-    is_staff: impl Fn(ShowId) -> bool,
+    is_staff: impl Fn(JournalId) -> bool,
 ) {
     let named = |view: &ReservationView| {
         view.customer_id.filter(|customer| !authorized.is(Some(*customer)) && is_staff(view.show_id))
@@ -64,11 +65,6 @@ pub(super) async fn find(app: &App, terms: &Terms) -> Option<FoundCustomers> {
 }
 
 async fn answer<T>(call: impl Future<Output = Result<tonic::Response<T>, tonic::Status>>) -> Option<T> {
-    let code = match tokio::time::timeout(PATIENCE, call).await {
-        Ok(Ok(response)) => return Some(response.into_inner()),
-        Ok(Err(status)) => status.code(),
-        Err(_) => tonic::Code::DeadlineExceeded,
-    };
-    tracing::warn!(?code, "cannot ask global about customers with accounts");
-    None
+    let answer = global::within(PATIENCE, call).await.map_err(|status| status.code());
+    answer.inspect_err(|code| tracing::warn!(?code, "cannot ask global about customers with accounts")).ok()
 }

@@ -5,12 +5,12 @@ use axum::extract::State;
 use axum::response::Response;
 use common::authz::Authorized;
 use common::http::{Json, OptionalIdempotencyKey, Path, Query, RequiredIdempotencyKey, from_json};
-use common::problem::ProblemDetails;
 use common::{Money, Problem, RefundId, ReservationId, ShowId, clock};
 use domain::{
-    Cancel, CancelItems, ChangeSeats, Command, OrderedItem, Show, acts_as_staff, quote, quote_items,
+    Cancel, CancelItems, ChangeSeats, Command, CommandRequest, Event, OrderedItem, Quote, Sales,
+    SalesCommand, Show, ShowCommand, acts_as_staff, quote, quote_items,
 };
-use engine::leaders::ShowHandle;
+use engine::leaders::Handle;
 use http::{HeaderValue, StatusCode, header};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -23,9 +23,8 @@ use crate::runtime::commands::{
     CallerContext, CommandOutcome, DryRun, ErrorResponse, RequestOrigin, mark_replayed, send_command,
     with_show_headers,
 };
-use crate::runtime::origin::ClientAddress;
-use crate::sales::access::load_authorized;
-use crate::sales::payments::saga;
+use crate::runtime::sagas;
+use crate::sales::access::{load_authorized, read_with_seats};
 use crate::sales::payments::view::RefundView;
 
 /// Reserve seats
@@ -39,32 +38,29 @@ use crate::sales::payments::view::RefundView;
         (status = 201, description = "The seats are held", body = ReservationView,
          headers(("Location" = String, description = "The path of the reservation"),
                  ("Idempotent-Replayed" = Option<bool>, description = "`true` when it was answered before"))),
-        (status = 403, description = "`forbidden`: your roles do not allow you to reserve seats, or to sell them to a `guest`",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 409, description = "`seats-unavailable` with `seats` (or, of `best`, how many are `free`), `single-seat-gap` and `companion-alone` with `seats`, `category-not-offered`, `seat-limit`, `category-limit` and `address-limit` with `limit`, `hold-limit` with `until` and, if it applies to single seats, `seats`, `not-on-sale`",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 421, description = "`not-owner`: the show has a new owner, which did not respond",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 403, description = "`forbidden`: your roles do not allow you to reserve seats, or to sell them to a `guest`"),
+        (status = 409, description = "`seats-unavailable` with `seats` (or, of `best`, how many are `free`), `single-seat-gap` and `companion-alone` with `seats`, `category-not-offered`, `seat-limit`, `category-limit` and `address-limit` with `limit`, `hold-limit` with `until` and, if it applies to single seats, `seats`, `not-on-sale`"),
+        (status = 421, description = "`not-owner`: the show has a new owner, which did not respond"),
     )
 )]
 pub(super) async fn reserve(
     State(app): State<App>,
     authorized: Authorized,
     origin: RequestOrigin,
-    ClientAddress(from): ClientAddress,
     Path(show): Path<ShowId>,
     RequiredIdempotencyKey(key): RequiredIdempotencyKey,
     Json(body): Json<NewReservation>,
 ) -> Result<Response, ErrorResponse> {
+    let from = origin.public_address();
     let command = create::command(&app, &authorized, show, from, &body).await?;
     if let Some(customer) = command.customer {
         super::keeping::link_guests(&app, show, customer, authorized.guests()).await?;
     }
     let may_be_for_guest = command.customer.is_none() || command.or_for_guest.is_some();
     let caller = CallerContext::new(&authorized, origin, may_be_for_guest);
-    let request = create::keyed(&app, &caller, &key, &body, command).await?;
+    let request = create::keyed(&app, show, &caller, &key, &body, command).await?;
     let answer = match super::recent_holds::admit(&app, &authorized, from, &request).await {
-        Ok(_asked) => send_command(&app, show, request).await,
+        Ok(_asked) => send_command(&app, show.into(), request).await,
         Err(problem) => Err(problem.into()),
     };
     app.metrics.reservation(match &answer {
@@ -72,15 +68,14 @@ pub(super) async fn reserve(
         Err(response) if response.status() == StatusCode::CONFLICT => "refused",
         Err(_) => "failed",
     });
-    let CommandOutcome { handle, group, repeated } = answer?;
-    let view = group.and_then(|group| handle.read(|show| ReservationView::first(show, &group)));
+    let outcome = answer?;
+    let view =
+        read_with_seats(&outcome.handle, |_, show| ReservationView::first(show?, outcome.group.as_ref()?));
     let view = view.ok_or_else(|| Problem::internal("a reservation left no event"))?;
     let view = app.contacts.decrypt(&authorized, view).await;
     let location = HeaderValue::from_str(&format!("/v1/reservations/{}", view.id));
     let location = location.map_err(Problem::internal)?;
-    let response =
-        with_show_headers(&handle, (StatusCode::CREATED, [(header::LOCATION, location)], Json(view)));
-    Ok(if repeated { mark_replayed(response) } else { response })
+    Ok(outcome.respond((StatusCode::CREATED, [(header::LOCATION, location)], Json(view))))
 }
 
 /// Read a reservation
@@ -95,7 +90,8 @@ pub(super) async fn read(
     Path(id): Path<ReservationId>,
 ) -> Result<Response, Problem> {
     let (handle, reservation) = load_authorized(&app, &authorized, id).await?;
-    let mut view = handle.read(|show| ReservationView::of(show, reservation.with_id()));
+    let mut view =
+        read_with_seats(&handle, |sales, show| ReservationView::of(sales, show, reservation.with_id()));
     customers::reveal(&app, &authorized, std::slice::from_mut(&mut view), |_| authorized.by_role()).await;
     barcodes::reveal(&authorized, &mut view);
     Ok(with_show_headers(&handle, Json(view)))
@@ -109,40 +105,52 @@ pub(super) async fn read(
     params(("id" = ReservationId, Path)), request_body = ChangedSeats,
     responses(
         (status = 200, description = "The reservation with its new seats", body = ReservationView),
-        (status = 409, description = "`seats-unavailable`, `single-seat-gap` and `companion-alone` with `seats`, `category-not-offered`, `seat-limit`, `category-limit` and `address-limit` with `limit`, `hold-limit` with `until` and `seats`, `not-on-sale`, `reservation-expired`, `payment-under-way`, `wrong-state`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`seats-unavailable`, `single-seat-gap` and `companion-alone` with `seats`, `category-not-offered`, `seat-limit`, `category-limit` and `address-limit` with `limit`, `hold-limit` with `until` and `seats`, `not-on-sale`, `reservation-expired`, `payment-under-way`, `wrong-state`"),
     )
 )]
 pub(super) async fn change(
     State(app): State<App>,
     authorized: Authorized,
     origin: RequestOrigin,
-    ClientAddress(from): ClientAddress,
     Path(id): Path<ReservationId>,
     OptionalIdempotencyKey(key): OptionalIdempotencyKey,
     Json(body): Json<ChangedSeats>,
 ) -> Result<Response, ErrorResponse> {
+    let from = origin.public_address();
     let seats = wanted(&body.seats)?;
     let (_, reservation) = load_authorized(&app, &authorized, id).await?;
     let by_staff = authorized.by_role();
-    let command = Command::ChangeSeats(ChangeSeats { reservation: id, seats, by_staff });
+    let command = ShowCommand::ChangeSeats(ChangeSeats { reservation: id, seats, by_staff });
     let caller = CallerContext::new(&authorized, origin, !authorized.is(reservation.stated_buyer()));
     let operation = format!("PATCH /v1/reservations/{id}");
     let request = caller.request(command, key.as_deref(), &operation, &body)?;
     let keyed = request.key.is_some();
     let _asked = super::recent_holds::admit(&app, &authorized, from, &request).await?;
-    let CommandOutcome { handle, repeated, .. } = send_command(&app, id.show(), request).await?;
+    let CommandOutcome { handle, repeated, .. } = send_command(&app, id.journal(), request).await?;
     let response = respond_with_state(&app, &authorized, &handle, id).await?;
     Ok(if repeated && keyed { mark_replayed(response) } else { response })
+}
+
+pub(super) async fn send_and_respond(
+    app: &App,
+    authorized: &Authorized,
+    id: ReservationId,
+    request: CommandRequest<ShowCommand>,
+) -> Result<Response, ErrorResponse> {
+    let CommandOutcome { handle, repeated, .. } = send_command(app, id.journal(), request).await?;
+    let response = respond_with_state(app, authorized, &handle, id).await?;
+    Ok(if repeated { mark_replayed(response) } else { response })
 }
 
 pub(crate) async fn respond_with_state(
     app: &App,
     authorized: &Authorized,
-    handle: &ShowHandle,
+    handle: &Handle<Sales>,
     id: ReservationId,
 ) -> Result<Response, Problem> {
-    let view = handle.read(|show| show.reservations.get(&id).map(|r| ReservationView::of(show, r)));
+    let view = read_with_seats(handle, |sales, show| {
+        sales.reservations.get(&id).map(|r| ReservationView::of(sales, show, r))
+    });
     let view = view.ok_or_else(|| Problem::not_found("reservation"))?;
     let mut view = app.contacts.decrypt(authorized, view).await;
     barcodes::reveal(authorized, &mut view);
@@ -181,8 +189,7 @@ struct QuoteView {
     request_body = NewCancellation,
     responses(
         (status = 200, description = "The reservation with the refund", body = CanceledView),
-        (status = 409, description = "`refund-window-closed`, `no-open-shift`, `reservation-expired`, `payment-under-way`, `upgrade-not-finished`, `wrong-state`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`refund-window-closed`, `no-open-shift`, `reservation-expired`, `payment-under-way`, `upgrade-not-finished`, `wrong-state`"),
     )
 )]
 pub(super) async fn cancel(
@@ -210,14 +217,16 @@ pub(super) async fn cancel(
         app.require_version(domain::versions::MONEY)?;
     }
     let version = app.view.version();
-    let quoted =
-        handle.read(|show| cancellation_quote(show, id, body.seats.as_deref(), &items, by_staff, version));
+    let quoted = read_with_seats(&handle, |sales, show| {
+        cancellation_quote((sales, show), id, body.seats.as_deref(), &items, by_staff, version)
+    });
     if dry.dry_run == Some(true) {
         let quote = match quoted {
             Ok(quote) => quote,
             Err(refusal) => return Err(handle.if_current(refusal).await.into()),
         };
-        let reservation = handle.read(|show| ReservationView::of(show, reservation.with_id()));
+        let reservation =
+            read_with_seats(&handle, |sales, show| ReservationView::of(sales, show, reservation.with_id()));
         let mut reservation = app.contacts.decrypt(&authorized, reservation).await;
         barcodes::reveal(&authorized, &mut reservation);
         return Ok(with_show_headers(
@@ -225,20 +234,21 @@ pub(super) async fn cancel(
             Json(CanceledView { reservation, refund: None, refunds: Vec::new(), quote, dry_run: true }),
         ));
     }
-    let refund = RefundId::new(id.show(), clock::now(), rand::random());
-    let command = if items.is_empty() {
-        Command::Cancel(Cancel { reservation: id, seats: body.seats.clone(), by_staff, refund })
+    let refund = RefundId::new(id.journal(), clock::now(), rand::random());
+    let command: Command = if items.is_empty() {
+        ShowCommand::Cancel(Cancel { reservation: id, seats: body.seats.clone(), by_staff, refund }).into()
     } else {
-        Command::CancelItems(CancelItems { reservation: id, items, refund })
+        SalesCommand::CancelItems(CancelItems { reservation: id, items, refund }).into()
     };
     let caller = CallerContext::new(&authorized, origin, !authorized.is(reservation.buyer()));
     let operation = format!("POST /v1/reservations/{id}/cancel");
     let request = caller.request(command, key.as_deref(), &operation, &body)?;
-    let CommandOutcome { handle, group, repeated } = send_command(&app, id.show(), request).await?;
-    let refunds = match &group {
-        Some(group) => saga::execute_refunds(&app, &handle, group, repeated).await,
-        None => Vec::new(),
-    };
+    let CommandOutcome { handle, group, repeated } = send_command(&app, id.journal(), request).await?;
+    let mut refunds = Vec::new();
+    if let Some(group) = &group {
+        sagas::follow_up(&app, &handle, group, repeated).await;
+        refunds.extend(group.events.iter().filter_map(Event::started_refund));
+    }
     let kept = quoted.map_or(0, |quoted| quoted.fee.amount);
     let mut view = canceled(&handle, id, &refunds, kept)?;
     view.reservation = app.contacts.decrypt(&authorized, view.reservation).await;
@@ -248,37 +258,42 @@ pub(super) async fn cancel(
 }
 
 fn canceled(
-    handle: &ShowHandle,
+    handle: &Handle<Sales>,
     id: ReservationId,
     refunds: &[RefundId],
     kept: i64,
 ) -> Result<CanceledView, Problem> {
-    let view = handle.read(|show| {
-        let reservation = ReservationView::of(show, show.reservations.get(&id)?);
+    let view = read_with_seats(handle, |sales, show| {
+        let reservation = ReservationView::of(sales, show, sales.reservations.get(&id)?);
         let refunds: Vec<RefundView> =
-            refunds.iter().filter_map(|id| show.refunds.get(id)).map(|r| RefundView::of(show, r)).collect();
-        let back = show.plan.money(refunds.iter().map(|refund| refund.amount.amount).sum());
+            refunds.iter().filter_map(|id| sales.refunds.get(id)).map(|r| RefundView::of(sales, r)).collect();
+        let back = sales.money(refunds.iter().map(|refund| refund.amount.amount).sum());
         let refund = refunds.first().cloned();
-        let quote = QuoteView { refund: back, fee: show.plan.money(if refund.is_some() { kept } else { 0 }) };
+        let quote = QuoteView { refund: back, fee: sales.money(if refund.is_some() { kept } else { 0 }) };
         Some(CanceledView { reservation, refund, refunds, quote, dry_run: false })
     });
     view.ok_or_else(|| Problem::not_found("reservation"))
 }
 
 fn cancellation_quote(
-    show: &Show,
+    (sales, show): (&Sales, Option<&Show>),
     id: ReservationId,
     seats: Option<&[String]>,
     items: &[OrderedItem],
     by_staff: bool,
     version: u32,
 ) -> Result<QuoteView, domain::Refusal> {
-    let reservation = show.reservations.get(&id).ok_or(domain::Refusal::UnknownReservation)?.value();
-    let quote = if items.is_empty() {
-        quote(show, reservation, &domain::chosen(show, reservation, seats)?, by_staff, clock::now(), version)?
-    } else {
-        quote_items(show, reservation, items)?
+    let reservation = sales.reservations.get(&id).ok_or(domain::Refusal::UnknownReservation)?.value();
+    let quote = match (show, seats) {
+        _ if !items.is_empty() => quote_items(sales, reservation, items)?,
+        (Some(show), _) => {
+            let lines = domain::chosen(show, reservation, seats)?;
+            quote(show, reservation, &lines, by_staff, clock::now(), version)?
+        }
+        (None, None) => Quote { refund: sales.paid_minor(reservation), fee: 0 },
+        (None, Some([])) => return Err(domain::Refusal::NoSeats),
+        (None, Some(names)) => return Err(domain::Refusal::UnknownSeats(names.to_vec())),
     };
-    let refund = show.handed_back(reservation, quote.refund);
-    Ok(QuoteView { refund: show.plan.money(refund), fee: show.plan.money(quote.fee) })
+    let refund = sales.handed_back(reservation, quote.refund);
+    Ok(QuoteView { refund: sales.money(refund), fee: sales.money(quote.fee) })
 }

@@ -5,17 +5,14 @@ use axum::response::Response;
 use common::ReservationId;
 use common::authz::Authorized;
 use common::http::{Json, OptionalIdempotencyKey, Path};
-use common::problem::ProblemDetails;
-use domain::{Command, OrderedItem};
+use domain::{OrderedItem, ShowCommand};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::http::respond_with_state;
+use super::http::{respond_with_state, send_and_respond};
 use super::view::ReservationView;
 use crate::runtime::app::App;
-use crate::runtime::commands::{
-    CallerContext, CommandOutcome, ErrorResponse, RequestOrigin, mark_replayed, send_command,
-};
+use crate::runtime::commands::{CallerContext, CommandOutcome, ErrorResponse, RequestOrigin, send_command};
 use crate::sales::access::load_authorized;
 use crate::sales::items::validated;
 
@@ -36,8 +33,7 @@ pub struct ChangedItems {
     params(("id" = ReservationId, Path)), request_body = ChangedItems,
     responses(
         (status = 200, description = "The reservation with its new total", body = ReservationView),
-        (status = 409, description = "`not-on-sale`, `reservation-expired`, `payment-under-way`, `wrong-state`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`not-on-sale`, `reservation-expired`, `payment-under-way`, `wrong-state`"),
     )
 )]
 pub(super) async fn change(
@@ -47,11 +43,11 @@ pub(super) async fn change(
     Path(id): Path<ReservationId>,
     Json(body): Json<ChangedItems>,
 ) -> Result<Response, ErrorResponse> {
-    let command = Command::ChangeItems { reservation: id, items: validated(&body.items)? };
+    let command = ShowCommand::ChangeItems { reservation: id, items: validated(&body.items)? };
     let (_, reservation) = load_authorized(&app, &authorized, id).await?;
     let caller = CallerContext::new(&authorized, origin, !authorized.is(reservation.buyer()));
-    let request = caller.request(command, None, &format!("PUT /v1/reservations/{id}/items"), &body)?;
-    let CommandOutcome { handle, .. } = send_command(&app, id.show(), request).await?;
+    let request = caller.unkeyed(command);
+    let CommandOutcome { handle, .. } = send_command(&app, id.journal(), request).await?;
     Ok(respond_with_state(&app, &authorized, &handle, id).await?)
 }
 
@@ -65,23 +61,19 @@ pub(super) async fn change(
            ("Idempotency-Key" = Option<String>, Header, description = "Optional. A retry with the same key succeeds again")),
     responses(
         (status = 200, description = "The reservation with `items_handed_out_at`", body = ReservationView),
-        (status = 409, description = "`wrong-state`: the reservation is not paid, has no items, or they were handed out",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`wrong-state`: the reservation is not paid, has no items, or they were handed out"),
     )
 )]
 pub(super) async fn hand_out(
     State(app): State<App>,
     authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(id): Path<ReservationId>,
     OptionalIdempotencyKey(key): OptionalIdempotencyKey,
 ) -> Result<Response, ErrorResponse> {
     load_authorized(&app, &authorized, id).await?;
-    let caller = CallerContext::new(&authorized, origin, true);
     let operation = format!("POST /v1/reservations/{id}/handout");
     let request =
-        caller.request(Command::HandOutItems { reservation: id }, key.as_deref(), &operation, &id)?;
-    let CommandOutcome { handle, repeated, .. } = send_command(&app, id.show(), request).await?;
-    let response = respond_with_state(&app, &authorized, &handle, id).await?;
-    Ok(if repeated { mark_replayed(response) } else { response })
+        caller.request(ShowCommand::HandOutItems { reservation: id }, key.as_deref(), &operation, &id)?;
+    send_and_respond(&app, &authorized, id, request).await
 }

@@ -5,13 +5,13 @@ use axum::response::Response;
 use common::authz::Authorized;
 use common::http::{Json, Path};
 use common::{Money, Problem, ReservationId};
-use domain::{LineKind, OrderLine, Show};
+use domain::{LineKind, OrderLine, Sales, Show};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::runtime::app::App;
 use crate::runtime::commands::with_show_headers;
-use crate::sales::access::load_authorized;
+use crate::sales::access::{load_authorized, read_with_seats};
 
 #[derive(Debug, Serialize, ToSchema)]
 pub struct SoldLineList {
@@ -41,16 +41,16 @@ pub struct SoldLineView {
 }
 
 impl SoldLineView {
-    pub fn of(show: &Show, line: &OrderLine<'_>) -> Self {
+    pub fn of(sales: &Sales, show: Option<&Show>, line: &OrderLine<'_>) -> Self {
         Self {
             kind: line.kind,
             code: line.code.to_owned(),
             label: line.label.to_owned(),
-            seat: line.seat.map(|seat| show.plan.place(seat).name.to_owned()),
+            seat: show.zip(line.seat).map(|(show, seat)| show.plan.place(seat).name.to_owned()),
             quantity: line.quantity,
-            paid: show.plan.money(line.paid),
-            returned: show.plan.money(line.paid - line.left),
-            left: show.plan.money(line.left),
+            paid: sales.money(line.paid),
+            returned: sales.money(line.paid - line.left),
+            left: sales.money(line.left),
         }
     }
 }
@@ -69,9 +69,9 @@ pub(super) async fn list(
     Path(id): Path<ReservationId>,
 ) -> Result<Response, Problem> {
     let (handle, _) = load_authorized(&app, &authorized, id).await?;
-    let items = handle.read(|show| {
-        let lines = show.lines_of(show.reservations.get(&id)?.value());
-        Some(lines.iter().map(|line| SoldLineView::of(show, line)).collect())
+    let items = read_with_seats(&handle, |sales, show| {
+        let lines = sales.lines_of(sales.reservations.get(&id)?.value());
+        Some(lines.iter().map(|line| SoldLineView::of(sales, show, line)).collect())
     });
     let items = items.ok_or_else(|| Problem::not_found("reservation"))?;
     Ok(with_show_headers(&handle, Json(SoldLineList { items })))

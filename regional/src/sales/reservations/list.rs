@@ -4,7 +4,7 @@ use anyhow::Context;
 use axum::extract::State;
 use common::authz::Authorized;
 use common::http::{Json, Page, Paging, Path, Query};
-use common::{CinemaId, Problem, ReservationId, ShowId, UserId};
+use common::{CinemaId, JournalId, Problem, ReservationId, UserId};
 use tokio_postgres::Row;
 
 use super::view::{ReservationView, Stored};
@@ -42,14 +42,15 @@ pub(super) async fn own(
     Query(query): Query<SalesFilter>,
 ) -> Result<Json<Page<ReservationView>>, Problem> {
     let (limit, after) = query.page(&app)?;
-    let after = position::<ReservationId>(after)?.map(|(at, id)| ListPosition::of(at, id.own(), id.show()));
+    let after =
+        position::<ReservationId>(after)?.map(|(at, id)| ListPosition::of(at, id.own(), id.journal()));
     let me = authorized.actor()?.user().0;
     let readable = Reach::of(&app, &authorized, "reservation", &["read"]).await?;
     let sellable = Reach::of(&app, &authorized, "reservation", &["sell", "cancel"]).await?;
     let cinema = |row: &Row| CinemaId(row.get("cinema_id"));
     // A partner loses access to its sales together with the right to sell.
     let is_visible = |row: &Row| {
-        let show = ShowId(row.get("show_id"));
+        let show = JournalId(row.get("show_id"));
         let is_own = |customer| customer == me || authorized.guests().contains(&UserId(customer));
         (row.get::<_, Option<uuid::Uuid>>("customer").is_some_and(is_own)
             && !authorized.is_device()
@@ -61,10 +62,10 @@ pub(super) async fn own(
         .rows(&app, &authorized, &readable, &select(query.is_search()), (limit, after), is_visible)
         .await?;
     let mut page = reservations(&found, limit).map_err(db_failed)?;
-    let as_staff: Vec<ShowId> = found
+    let as_staff: Vec<JournalId> = found
         .iter()
         .filter(|row| readable.contains(cinema(row)))
-        .map(|row| ShowId(row.get("show_id")))
+        .map(|row| JournalId(row.get("show_id")))
         .collect();
     customers::reveal(&app, &authorized, &mut page.items, |show| as_staff.contains(&show)).await;
     barcodes::reveal_by_cinema(&app, &authorized, &mut page.items).await?;
@@ -72,7 +73,7 @@ pub(super) async fn own(
 }
 
 pub(super) fn id(row: &Row) -> anyhow::Result<ReservationId> {
-    ReservationId::of(ShowId(row.get("show_id")), row.get("own")).context("an id has the wrong length")
+    ReservationId::of(JournalId(row.get("show_id")), row.get("own")).context("an id has the wrong length")
 }
 
 #[derive(Clone, Debug, Default, serde::Deserialize, utoipa::IntoParams)]
@@ -95,28 +96,24 @@ SELECT r.*, s.view AS show, s.currency FROM reservations r JOIN shows s ON s.id 
 /// For staff. The newest reservations come first.
 #[utoipa::path(
     get, path = "/v1/shows/{id}/reservations", tag = "reservations", operation_id = "list_show_reservations",
-    params(("id" = ShowId, Path), ShowListing),
+    params(("id" = JournalId, Path), ShowListing),
     responses((status = 200, description = "A page of reservations", body = Page<ReservationView>))
 )]
 pub(super) async fn of_show(
     State(app): State<App>,
     authorized: Authorized,
-    Path(show): Path<ShowId>,
+    Path(show): Path<JournalId>,
     Query(query): Query<ShowListing>,
 ) -> Result<Json<Page<ReservationView>>, Problem> {
     let paging = Paging { limit: query.limit, cursor: query.cursor };
     let (limit, after) = (paging.limit()?, paging.after()?);
-    let after = position::<ReservationId>(after)?.map(|(at, id)| ListPosition::of(at, id.own(), id.show()));
+    let after =
+        position::<ReservationId>(after)?.map(|(at, id)| ListPosition::of(at, id.own(), id.journal()));
     let (created_at, own, _) = ListPosition::columns(after.as_ref());
     // Fails if the show does not exist or belongs to another region.
-    app.engine.leaders.get(show).await?;
+    app.engine.leaders.journal(show).await?;
     app.projection_queue.caught_up().await;
-    let rows = app
-        .db()
-        .await?
-        .query(OF_SHOW, &[&show.0, &created_at, &own, &(limit + 1)])
-        .await
-        .map_err(db_failed)?;
+    let rows = app.query(OF_SHOW, &[&show.0, &created_at, &own, &(limit + 1)]).await?;
     let mut page = reservations(&rows, limit).map_err(db_failed)?;
     customers::reveal(&app, &authorized, &mut page.items, |_| authorized.by_role()).await;
     page.items.iter_mut().for_each(|view| barcodes::reveal(&authorized, view));
@@ -141,8 +138,8 @@ pub(super) fn reservation(row: &Row) -> anyhow::Result<ReservationView> {
         updated_at: row.get("updated_at"),
         expires_at: row.get("expires_at"),
         rest: serde_json::from_str(row.get("rest"))?,
-        time_zone: show["time_zone"].as_str().unwrap_or("UTC").to_owned(),
-        show: serde_json::from_value(show)?,
+        time_zone: show["time_zone"].as_str().unwrap_or("UTC"),
+        show: serde::Deserialize::deserialize(&show)?,
         currency: row.get::<_, &str>("currency").parse()?,
     };
     Ok(stored.into())

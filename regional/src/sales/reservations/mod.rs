@@ -22,17 +22,28 @@ mod tests;
 pub mod view;
 
 use common::authz::Permission;
-use common::routes;
-use utoipa_axum::router::OpenApiRouter;
 
 pub(crate) use self::create::reference;
 pub(crate) use self::http::respond_with_state;
 pub(crate) use self::list::reservations as page_of_rows;
 use crate::runtime::app::App;
-use crate::runtime::feature::Feature;
+use crate::runtime::feature::{Feature, router};
 
 pub const FEATURE: Feature = Feature {
-    routes,
+    routes: router![
+        [http::reserve, list::of_show],
+        [list::own],
+        [search::search],
+        [http::read, http::change],
+        [counter::keep],
+        [items::change],
+        [items::hand_out],
+        [lines::list],
+        [receipts::list],
+        [http::cancel],
+        [corrections::move_seats],
+        [corrections::confirm]
+    ],
     permissions: PERMISSIONS,
     problems: counter::CODES,
     tasks,
@@ -61,20 +72,4 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
 fn tasks(app: &App) {
     search::index::start(app);
     account_changes::start(app);
-}
-
-fn routes() -> OpenApiRouter<App> {
-    OpenApiRouter::new()
-        .routes(routes!(http::reserve, list::of_show))
-        .routes(routes!(list::own))
-        .routes(routes!(search::search))
-        .routes(routes!(http::read, http::change))
-        .routes(routes!(counter::keep))
-        .routes(routes!(items::change))
-        .routes(routes!(items::hand_out))
-        .routes(routes!(lines::list))
-        .routes(routes!(receipts::list))
-        .routes(routes!(http::cancel))
-        .routes(routes!(corrections::move_seats))
-        .routes(routes!(corrections::confirm))
 }

@@ -5,7 +5,7 @@ use axum::response::Response;
 use common::authz::Authorized;
 use common::http::{Json, Path};
 use common::{Money, Problem, ReservationId};
-use domain::{Receipt, ReceiptKind, Reservation, Seller, Show};
+use domain::{Receipt, ReceiptKind, Reservation, Sales, Seller};
 use jiff::Timestamp;
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -45,10 +45,10 @@ pub struct ReceiptView {
 }
 
 impl ReceiptView {
-    pub fn of(show: &Show, receipt: Receipt<'_>, restores: &Restores) -> Self {
+    pub fn of(sales: &Sales, receipt: Receipt<'_>, restores: &Restores) -> Self {
         let heading = receipt.heading;
         Self {
-            series: restores.series(show.id(), show.id(), receipt.at),
+            series: restores.series(sales.id(), sales.id(), receipt.at),
             number: receipt.number,
             kind: receipt.kind,
             issued_at: receipt.at,
@@ -56,8 +56,8 @@ impl ReceiptView {
             seller: heading.seller.clone(),
             title: heading.title.clone(),
             starts_at_local: local_text(heading.starts_at, &heading.time_zone),
-            total: show.plan.money(receipt.breakdown.total()),
-            breakdown: BreakdownView::of(receipt.breakdown, show.plan.facts.currency),
+            total: sales.money(receipt.breakdown.total()),
+            breakdown: BreakdownView::of(receipt.breakdown, sales.heading.currency),
         }
     }
 }
@@ -77,11 +77,12 @@ pub(super) async fn list(
     Path(id): Path<ReservationId>,
 ) -> Result<Response, Problem> {
     let (handle, reservation) = load_authorized(&app, &authorized, id).await?;
-    let restores = Restores::of(&app, handle.read(|show| show.plan.facts.cinema)).await?;
-    let items: Vec<ReceiptView> = handle.read(|show| {
-        show.receipts_of(&reservation)
+    let restores = Restores::of(&app, handle.read(|sales| sales.heading.cinema)).await?;
+    let items: Vec<ReceiptView> = handle.read(|sales| {
+        sales
+            .receipts_of(&reservation)
             .into_iter()
-            .map(|receipt| ReceiptView::of(show, receipt, &restores))
+            .map(|receipt| ReceiptView::of(sales, receipt, &restores))
             .collect()
     });
     Ok(with_show_headers(&handle, Json(ReceiptList { items })))
@@ -89,9 +90,9 @@ pub(super) async fn list(
 
 /// The column `reservations.receipts`. It has arrays instead of objects, because every paid reservation stores it; the
 /// view `receipt_lines` names the elements.
-pub(crate) fn stored(show: &Show, reservation: &Reservation) -> Option<String> {
+pub(crate) fn stored(sales: &Sales, reservation: &Reservation) -> Option<String> {
     let mut rows = Vec::new();
-    for Receipt { number, kind, at, breakdown, .. } in show.receipts_of(reservation) {
+    for Receipt { number, kind, at, breakdown, .. } in sales.receipts_of(reservation) {
         // Postgres would round a finer time, possibly into the next business day.
         let at = Timestamp::from_microsecond(at.as_microsecond()).unwrap_or(at);
         for l in breakdown.lines {

@@ -8,11 +8,12 @@ use std::net::IpAddr;
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 
 use common::authz::Authorized;
-use common::{CinemaId, Problem, ReservationId, ShowId, UserId, clock};
-use domain::{Command, CommandRequest, Refusal, ReservationStatus, SeatSelection, Show};
+use common::{CinemaId, JournalId, Problem, ReservationId, UserId, clock};
+use domain::{CommandRequest, Refusal, ReservationStatus, Sales, SeatSelection, ShowCommand};
 use jiff::{SignedDuration, Timestamp};
 
 use crate::runtime::app::App;
+use crate::runtime::commands::require_show;
 use crate::runtime::origin::subscriber;
 
 /// The limits apply to holds in this many other shows or more, so a rush on a few shows does not meet them.
@@ -38,7 +39,7 @@ struct Hold {
     until: Timestamp,
 }
 
-type ByShow = BTreeMap<ShowId, Vec<Hold>>;
+type ByShow = BTreeMap<JournalId, Vec<Hold>>;
 
 #[derive(Default)]
 pub(super) struct RecentHolds(Mutex<Holders>);
@@ -55,7 +56,7 @@ pub(super) async fn admit(
     app: &App,
     authorized: &Authorized,
     from: Option<IpAddr>,
-    request: &CommandRequest,
+    request: &CommandRequest<ShowCommand>,
 ) -> Result<Option<Arc<usize>>, Problem> {
     let actor = authorized.actor()?;
     let network = from.map(|from| (Holder::Network(subscriber(from)), SEATS_OF_NETWORK));
@@ -63,10 +64,13 @@ pub(super) async fn admit(
     let Some((id, seats)) = network.or(guest).and_then(|_| asked_by_customer(&request.command)) else {
         return Ok(None);
     };
-    let found = app.engine.leaders.get(id.show()).await?.read(|show| {
-        let adds =
-            show.reservations.get(&id).is_none_or(|had| had.customer.is_some() && had.seats.len() < seats);
-        let is_repeated = request.key.is_some_and(|key| show.has_executed(key));
+    let found = require_show(app, id.journal()).await?.read(|show| {
+        let adds = show
+            .sales
+            .reservations
+            .get(&id)
+            .is_none_or(|had| had.customer.is_some() && had.seats.len() < seats);
+        let is_repeated = request.key.is_some_and(|key| show.head.has_executed(key));
         (adds && !is_repeated).then_some((show.plan.facts.cinema, show.plan.facts.rules.hold_secs))
     });
     let Some((cinema, hold_secs)) = found else { return Ok(None) };
@@ -80,12 +84,12 @@ pub(super) async fn admit(
             continue;
         }
         let shows = holders.all.entry((cinema, holder)).or_default();
-        if shows.len() >= MANY_SHOWS && is_beyond(&held_elsewhere(app, shows, id.show()), limit) {
+        if shows.len() >= MANY_SHOWS && is_beyond(&held_elsewhere(app, shows, id.journal()), limit) {
             return Err(Refusal::HoldLimit { until, seats: Vec::new() }.into());
         }
-        let holds = shows.entry(id.show()).or_default();
+        let holds = shows.entry(id.journal()).or_default();
         if holds.len() >= PRUNED_AT && holds.len().is_power_of_two() {
-            prune(app, id.show(), holds);
+            prune(app, id.journal(), holds);
         }
         holds.push(Hold { id, asked: Arc::downgrade(&asked), until });
     }
@@ -96,9 +100,9 @@ fn is_beyond(seats_by_show: &[usize], limit: usize) -> bool {
     seats_by_show.len() >= MANY_SHOWS && seats_by_show.iter().sum::<usize>() >= limit
 }
 
-fn asked_by_customer(command: &Command) -> Option<(ReservationId, usize)> {
+fn asked_by_customer(command: &ShowCommand) -> Option<(ReservationId, usize)> {
     match command {
-        Command::Reserve(new) if new.customer.is_some() && !new.by_staff => {
+        ShowCommand::Reserve(new) if new.customer.is_some() && !new.by_staff => {
             let seats = match &new.selection {
                 SeatSelection::Seats(seats) => seats.len(),
                 SeatSelection::Best { count, .. } => *count,
@@ -106,12 +110,14 @@ fn asked_by_customer(command: &Command) -> Option<(ReservationId, usize)> {
             };
             Some((new.id, seats))
         }
-        Command::ChangeSeats(change) if !change.by_staff => Some((change.reservation, change.seats.len())),
+        ShowCommand::ChangeSeats(change) if !change.by_staff => {
+            Some((change.reservation, change.seats.len()))
+        }
         _ => None,
     }
 }
 
-fn held_elsewhere(app: &App, shows: &mut ByShow, here: ShowId) -> Vec<usize> {
+fn held_elsewhere(app: &App, shows: &mut ByShow, here: JournalId) -> Vec<usize> {
     let others = shows.iter_mut().filter(|(show, _)| **show != here);
     let seats = others.map(|(show, holds)| prune(app, *show, holds)).filter(|seats| *seats > 0).collect();
     shows.retain(|_, holds| !holds.is_empty());
@@ -119,11 +125,11 @@ fn held_elsewhere(app: &App, shows: &mut ByShow, here: ShowId) -> Vec<usize> {
 }
 
 /// Forgets the holds that were refused, paid or ended, and returns the seats of the others.
-fn prune(app: &App, show: ShowId, holds: &mut Vec<Hold>) -> usize {
+fn prune(app: &App, show: JournalId, holds: &mut Vec<Hold>) -> usize {
     let (handle, mut seats) = (app.engine.leaders.get_if_led(show), BTreeMap::new());
     holds.retain(|hold| {
         let asked = hold.asked.upgrade().map(|seats| *seats);
-        let held = asked.or_else(|| handle.as_ref()?.read(|show| seats_of_hold(show, hold.id)));
+        let held = asked.or_else(|| handle.as_ref()?.read(|sales| seats_of_hold(sales, hold.id)));
         seats.extend(held.map(|held| (hold.id, held)));
         held.is_some()
     });
@@ -131,8 +137,8 @@ fn prune(app: &App, show: ShowId, holds: &mut Vec<Hold>) -> usize {
 }
 
 /// Reservations for the counter have the limits of [`super::keeping`].
-fn seats_of_hold(show: &Show, id: ReservationId) -> Option<usize> {
-    let order = show.reservations.get(&id)?;
+fn seats_of_hold(sales: &Sales, id: ReservationId) -> Option<usize> {
+    let order = sales.reservations.get(&id)?;
     (order.status == ReservationStatus::Reserved && !order.pays_at_counter).then(|| order.seats.len())
 }
 

@@ -2,10 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use common::{FieldError, Problem};
+use common::Problem;
 use domain::{ANY_PLACE, ANY_WHEELCHAIR_PLACE, OrderedItem, SeatSelection, SeatType};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+
+use crate::catalogue::cinemas::model::fault;
 
 /// The maximum number of seats in a request.
 pub(crate) const MAX_SEATS: usize = 100;
@@ -143,22 +145,16 @@ pub fn wanted(seats: &[WantedSeat]) -> Result<Vec<(String, Option<String>)>, Pro
         let is_place =
             |kind| wanted.seat.is_none() && matches!(kind, SeatType::Standard | SeatType::Accessible);
         if wanted.kind.is_some_and(|kind| !is_place(kind)) {
-            faults.push(FieldError {
-                field: format!("seats[{at}].type"),
-                message: "must be `standard` or `accessible`, and absent for a named seat".into(),
-            });
+            faults.push(fault(
+                &format!("seats[{at}].type"),
+                "must be `standard` or `accessible`, and absent for a named seat",
+            ));
         }
         if wanted.seat.as_ref().is_some_and(|name| name.is_empty() || name.chars().count() > MAX_NAME) {
-            faults.push(FieldError {
-                field: format!("seats[{at}].seat"),
-                message: format!("must be 1 to {MAX_NAME} characters"),
-            });
+            faults.push(fault(&format!("seats[{at}].seat"), format!("must be 1 to {MAX_NAME} characters")));
         }
         if wanted.category.as_ref().is_some_and(|c| c.is_empty() || c.chars().count() > 32) {
-            faults.push(FieldError {
-                field: format!("seats[{at}].category"),
-                message: "must be 1 to 32 characters".into(),
-            });
+            faults.push(fault(&format!("seats[{at}].category"), "must be 1 to 32 characters"));
         }
     }
     common::http::reject_invalid_fields(faults)?;

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use common::catalogue::AgeRating;
 use common::proto::notices::ShowFacts;
-use common::{CinemaId, Currency, Money, PaymentId, ReservationId, ShowId, TicketId, UserId, clock};
+use common::{CinemaId, Currency, JournalId, Money, PaymentId, ReservationId, TicketId, UserId, clock};
 use domain::{
-    Breakdown, CommandRecord, Contact, Event, Line, RefundTier, Reservation, ReservationStatus, SeatType,
-    Show, TicketStatus, Waiver, WithId,
+    Breakdown, CommandRecord, Contact, Goods, Heading, Line, RefundTier, Reservation, ReservationStatus,
+    Sales, SeatType, Show, TicketStatus, Waiver, WithId,
 };
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -15,6 +15,7 @@ use utoipa::ToSchema;
 
 use super::breakdown::BreakdownView;
 use crate::catalogue::shows::view::local_text;
+use crate::legacy::days::implied_goods;
 use crate::runtime::contacts::{Details, HasContact, Sealed};
 
 #[derive(Clone, Debug, Serialize, ToSchema)]
@@ -23,7 +24,7 @@ pub struct ReservationView {
     /// A short code for people.
     #[schema(example = "K7QM2XPD")]
     pub reference: String,
-    pub show_id: ShowId,
+    pub show_id: JournalId,
     pub status: ReservationStatus,
     pub seats: Vec<ReservedSeat>,
     /// With fees, food and drink, discounts and tax.
@@ -192,89 +193,67 @@ impl ShowBrief {
     pub fn of(show: &Show) -> Self {
         let facts = &show.plan.facts;
         Self {
-            title: facts.title.clone(),
-            cinema_id: facts.cinema,
-            cinema_name: facts.cinema_name.clone(),
             hall_name: facts.hall_name.clone(),
-            starts_at: show.starts_at,
-            starts_at_local: local_text(show.starts_at, &facts.time_zone),
-            country: facts.country.clone(),
             age_rating: facts.age_rating.clone(),
             attributes: facts.attributes(),
             audio_language: facts.details.audio_language.clone(),
             subtitle_language: facts.details.subtitle_language.clone(),
             note: facts.details.note.clone(),
             free_seating: facts.rules.free_seating,
+            ..Self::of_heading(&show.sales.heading)
+        }
+    }
+
+    fn of_heading(heading: &Heading) -> Self {
+        Self {
+            title: heading.title.clone(),
+            cinema_id: heading.cinema,
+            cinema_name: heading.cinema_name.clone(),
+            hall_name: String::new(),
+            starts_at: heading.starts_at,
+            starts_at_local: local_text(heading.starts_at, &heading.time_zone),
+            country: heading.country.clone(),
+            age_rating: None,
+            attributes: Vec::new(),
+            audio_language: None,
+            subtitle_language: None,
+            note: None,
+            free_seating: false,
         }
     }
 }
 
 impl ReservationView {
-    pub fn of(show: &Show, reservation: WithId<'_, Reservation>) -> Self {
-        let plan = &show.plan;
-        let lines = if reservation.seats.is_empty() { &reservation.given_up } else { &reservation.seats };
-        Self {
+    pub fn of(sales: &Sales, show: Option<&Show>, reservation: WithId<'_, Reservation>) -> Self {
+        let time_zone = &sales.heading.time_zone;
+        let row = Stored {
             id: reservation.id,
             reference: reservation.reference.to_string(),
-            show_id: plan.facts.show,
             status: reservation.status,
-            seats: lines.iter().map(|line| reserved_seat(show, line)).collect(),
-            total: plan.money(reservation.total_minor()),
-            breakdown: breakdown(show, &reservation)
-                .map(|lines| BreakdownView::of(lines, plan.facts.currency)),
-            refund_tiers: reservation.terms().and_then(|terms| terms.refund_tiers.clone()),
-            full_refund_until_local: show
-                .full_refund_until(&reservation)
-                .map(|until| local_text(until, &plan.facts.time_zone)),
-            items_handed_out_at: reservation.order.as_ref().and_then(|order| order.handed_out_at),
-            due: plan.money(show.due_minor(&reservation)),
+            customer: reservation.customer,
+            contact: reservation.contact.clone(),
+            details: reservation.details.clone(),
             created_at: reservation.created_at.time(),
             updated_at: reservation.updated_at.time(),
             expires_at: reservation.expires_at.time(),
-            expires_in_seconds: seconds_left(reservation.status, reservation.expires_at.time()),
-            pay_at_counter: reservation.pays_at_counter,
-            pay_by_local: pay_by_local(show, &reservation),
-            customer_id: reservation.customer,
-            customer: None,
-            contact_email: None,
-            sealed: reservation.contact.clone(),
-            contact_name: None,
-            contact_phone: None,
-            metadata: BTreeMap::new(),
-            sealed_details: reservation.details.clone(),
-            exchanged_from: show.trade_in(&reservation).map(|old| old.reservation),
-            exchanged_to: show.successor(&reservation),
-            gift_card: show.gift_order(&reservation).map(|_| true),
-            imported: reservation.is_imported().then_some(true),
-            payments: show.payments_of(&reservation).map(|payment| payment.id).collect(),
-            tickets: reservation
-                .tickets()
-                .map(|t| TicketBrief {
-                    id: t.id,
-                    seat: plan.place(t.seat).name.to_owned(),
-                    status: t.status,
-                    outside: t.is_outside(),
-                    barcode: None,
-                    hidden_barcode: show.barcode_of(&t).map(|barcode| barcode.as_str().to_owned()),
-                })
-                .collect(),
-            waivers: reservation.waivers.to_vec(),
-            show: ShowBrief { title: show.title_of(&reservation).to_owned(), ..ShowBrief::of(show) },
+            rest: StoredDetails::of(sales, show, reservation),
+            show: show.map_or_else(|| ShowBrief::of_heading(&sales.heading), ShowBrief::of),
+            time_zone,
+            currency: sales.heading.currency,
+        };
+        let full_refund_until = show.and_then(|show| show.full_refund_until(&reservation));
+        Self {
+            total: sales.money(reservation.total_minor()),
+            due: sales.money(sales.due_minor(&reservation)),
+            full_refund_until_local: full_refund_until.map(|until| local_text(until, time_zone)),
+            ..row.into()
         }
     }
 
     /// The reservation as this group created it, for the first response, whatever happened later.
     pub fn first(show: &Show, group: &CommandRecord) -> Option<Self> {
-        group.events.iter().find_map(|event| match event {
-            Event::Reserved { reservation, seats, .. } => {
-                // The group is part of the state, so the show knows all its seats and categories.
-                let lines = seats.iter().filter_map(|line| show.line(line)).collect();
-                let mut begun = Reservation::begun(event, group, lines)?;
-                begun.order = show.first_order(*reservation, group);
-                Some(Self::of(show, WithId::within(show.id(), &begun)))
-            }
-            _ => None,
-        })
+        let placed = show.sales.as_placed(group)?;
+        Some(Self::of(&show.sales, Some(show), WithId::within(show.sales.id(), &placed)))
     }
 }
 
@@ -295,23 +274,9 @@ impl HasContact for ReservationView {
 }
 
 /// `None` if it would only repeat the seats.
-fn breakdown(show: &Show, reservation: &Reservation) -> Option<Breakdown> {
+fn breakdown(sales: &Sales, reservation: &Reservation) -> Option<Breakdown> {
     let has_discount = reservation.seats.iter().chain(&reservation.given_up).any(|line| line.discount != 0);
-    (reservation.order.is_some() || has_discount).then(|| show.breakdown(reservation))
-}
-
-fn pay_by_local(show: &Show, reservation: &Reservation) -> Option<String> {
-    reservation.pays_at_counter.then(|| local_text(reservation.expires_at.time(), &show.plan.facts.time_zone))
-}
-
-fn reserved_seat(show: &Show, line: &Line) -> ReservedSeat {
-    let place = show.plan.place(line.seat);
-    ReservedSeat {
-        seat: place.name.to_owned(),
-        kind: place.kind,
-        category: show.category(line.category).to_owned(),
-        price: show.plan.money(line.amount),
-    }
+    (reservation.order.is_some() || has_discount).then(|| sales.breakdown(reservation))
 }
 
 /// The part of a reservation that the read model stores as JSON beside the columns. The names are short, because
@@ -351,32 +316,40 @@ pub struct StoredDetails {
     /// Present if another system sold the tickets: their barcodes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     i: Option<Vec<(TicketId, String)>>,
+    /// Left out where [`implied_goods`] is right.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    goods: Option<Goods>,
 }
 
 impl StoredDetails {
-    pub fn of(show: &Show, reservation: WithId<'_, Reservation>) -> Self {
-        let name = |seat: u32| show.plan.place(seat).name.to_owned();
+    pub fn of(sales: &Sales, show: Option<&Show>, reservation: WithId<'_, Reservation>) -> Self {
+        let place = |seat: u32| Some(show?.plan.place(seat));
         let seat = |line: &Line| {
-            let category = show.category(line.category).to_owned();
-            (name(line.seat), show.plan.place(line.seat).kind, category, line.amount)
+            let place = place(line.seat)?;
+            Some((place.name.to_owned(), place.kind, sales.category(line.category).to_owned(), line.amount))
         };
+        let implied = implied_goods(sales.id(), reservation.customer);
         let lines = if reservation.seats.is_empty() { &reservation.given_up } else { &reservation.seats };
         Self {
-            s: lines.iter().map(seat).collect(),
-            p: show.payments_of(&reservation).map(|payment| payment.id).collect(),
-            t: reservation.tickets().map(|t| (t.id, name(t.seat), t.status)).collect(),
+            goods: Some(reservation.goods()).filter(|goods| *goods != implied),
+            s: lines.iter().filter_map(seat).collect(),
+            p: sales.payments_of(&reservation).map(|payment| payment.id).collect(),
+            t: reservation
+                .tickets()
+                .filter_map(|t| Some((t.id, place(t.seat)?.name.to_owned(), t.status)))
+                .collect(),
             w: reservation.waivers.to_vec(),
             kept: reservation.pays_at_counter,
-            from: show.trade_in(&reservation).map(|old| old.reservation),
-            to: show.successor(&reservation),
-            b: breakdown(show, &reservation),
+            from: sales.trade_in(&reservation).map(|old| old.reservation),
+            to: sales.successor(&reservation),
+            b: breakdown(sales, &reservation),
             tiers: reservation.terms().and_then(|terms| terms.refund_tiers.clone()),
             h: reservation.order.as_ref().and_then(|order| order.handed_out_at),
-            due: Some(show.due_minor(&reservation)).filter(|due| {
+            due: Some(sales.due_minor(&reservation)).filter(|due| {
                 reservation.status == ReservationStatus::Reserved && *due != reservation.total_minor()
             }),
             i: reservation.is_imported().then(|| {
-                let barcodes = reservation.tickets().filter_map(|t| Some((t.id, show.barcode_of(&t)?)));
+                let barcodes = reservation.tickets().filter_map(|t| Some((t.id, show?.barcode_of(&t)?)));
                 barcodes.map(|(id, barcode)| (id, barcode.as_str().to_owned())).collect()
             }),
             o: reservation.tickets().filter(|t| t.is_outside()).map(|t| t.id).collect(),
@@ -389,7 +362,7 @@ impl StoredDetails {
 }
 
 /// A reservation's row, joined with its show.
-pub struct Stored {
+pub struct Stored<'a> {
     pub id: ReservationId,
     pub reference: String,
     pub status: ReservationStatus,
@@ -401,27 +374,39 @@ pub struct Stored {
     pub expires_at: Timestamp,
     pub rest: StoredDetails,
     pub show: ShowBrief,
-    pub time_zone: String,
+    pub time_zone: &'a str,
     pub currency: Currency,
 }
 
-impl From<Stored> for ReservationView {
-    fn from(mut stored: Stored) -> Self {
-        // The other orders of a day are sales at the counter.
-        let is_gift = stored.id.show().is_day() && stored.customer.is_some();
-        if is_gift {
-            stored.show.title = domain::gift_orders::TITLE.into();
+impl From<Stored<'_>> for ReservationView {
+    fn from(mut stored: Stored<'_>) -> Self {
+        let goods = stored.rest.goods.unwrap_or_else(|| implied_goods(stored.id.journal(), stored.customer));
+        if let Some(title) = goods.title() {
+            stored.show.title = title.into();
         }
         let money = |amount: i64| Money::new(amount, stored.currency);
         let total: i64 = match &stored.rest.b {
             Some(breakdown) => breakdown.total(),
             None => stored.rest.s.iter().map(|(_, _, _, amount)| amount).sum(),
         };
+        let seat =
+            |(seat, kind, category, amount)| ReservedSeat { seat, kind, category, price: money(amount) };
+        let ticket = |(id, seat, status)| {
+            let hidden_barcode = stored.rest.i.iter().flatten().find(|of| of.0 == id).map(|of| of.1.clone());
+            TicketBrief {
+                id,
+                seat,
+                status,
+                outside: stored.rest.o.contains(&id),
+                barcode: None,
+                hidden_barcode,
+            }
+        };
         let is_held = stored.status == ReservationStatus::Reserved;
         Self {
             id: stored.id,
             reference: stored.reference,
-            show_id: stored.id.show(),
+            show_id: stored.id.journal(),
             status: stored.status,
             total: money(total),
             breakdown: stored.rest.b.map(|lines| BreakdownView::of(lines, stored.currency)),
@@ -429,23 +414,13 @@ impl From<Stored> for ReservationView {
             full_refund_until_local: None,
             items_handed_out_at: stored.rest.h,
             due: money(if is_held { stored.rest.due.unwrap_or(total) } else { 0 }),
-            seats: stored
-                .rest
-                .s
-                .into_iter()
-                .map(|(seat, kind, category, amount)| ReservedSeat {
-                    seat,
-                    kind,
-                    category,
-                    price: money(amount),
-                })
-                .collect(),
+            seats: stored.rest.s.into_iter().map(seat).collect(),
             created_at: stored.created_at,
             updated_at: stored.updated_at,
             expires_at: stored.expires_at,
             expires_in_seconds: seconds_left(stored.status, stored.expires_at),
             pay_at_counter: stored.rest.kept,
-            pay_by_local: stored.rest.kept.then(|| local_text(stored.expires_at, &stored.time_zone)),
+            pay_by_local: stored.rest.kept.then(|| local_text(stored.expires_at, stored.time_zone)),
             customer_id: stored.customer,
             customer: None,
             contact_email: None,
@@ -456,28 +431,10 @@ impl From<Stored> for ReservationView {
             sealed_details: stored.details,
             exchanged_from: stored.rest.from,
             exchanged_to: stored.rest.to,
-            gift_card: is_gift.then_some(true),
+            gift_card: (goods == Goods::GiftCard).then_some(true),
             imported: stored.rest.i.is_some().then_some(true),
             payments: stored.rest.p,
-            tickets: stored
-                .rest
-                .t
-                .into_iter()
-                .map(|(id, seat, status)| TicketBrief {
-                    id,
-                    seat,
-                    status,
-                    outside: stored.rest.o.contains(&id),
-                    barcode: None,
-                    hidden_barcode: stored
-                        .rest
-                        .i
-                        .iter()
-                        .flatten()
-                        .find(|of| of.0 == id)
-                        .map(|of| of.1.clone()),
-                })
-                .collect(),
+            tickets: stored.rest.t.into_iter().map(ticket).collect(),
             waivers: stored.rest.w,
             show: stored.show,
         }

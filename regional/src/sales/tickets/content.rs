@@ -17,8 +17,8 @@ pub fn order(
     Order {
         id: reservation.id.to_string(),
         reference: reservation.reference.to_string(),
-        sequence: show.seq,
-        changed_at: show.last_at,
+        sequence: show.head.seq,
+        changed_at: show.head.last_at,
         facts: brief.facts(),
         title: brief.title,
         starts_at_local: brief.starts_at_local,
@@ -48,7 +48,7 @@ pub fn amount(show: &Show, minor: i64) -> String {
 fn seat(show: &Show, reservation: &Reservation, (index, category): (u32, Option<Category>)) -> Seat {
     let in_hall = index.checked_sub(show.plan.present().start);
     let row = in_hall.and_then(|seat| show.plan.rows().iter().find(|row| row.seats.contains(&seat)));
-    let code = category.map(|category| show.category(category));
+    let code = category.map(|category| show.sales.category(category));
     let terms = code.and_then(|code| reservation.terms()?.category(code));
     Seat {
         name: show.plan.place(index).name.to_owned(),

@@ -4,7 +4,6 @@ use axum::extract::State;
 use axum::response::Response;
 use common::authz::Authorized;
 use common::http::{Json, Path, Query};
-use common::problem::ProblemDetails;
 use common::{Problem, ReservationId};
 use domain::{Obstacle, Refusal};
 use serde::{Deserialize, Serialize};
@@ -15,6 +14,7 @@ use super::keys::{SHORT_CODES, TicketKeys};
 use crate::runtime::app::App;
 use crate::runtime::commands::with_show_headers;
 use crate::sales::access;
+use crate::sales::access::read_with_seats;
 
 #[derive(Clone, Copy, Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
@@ -51,8 +51,7 @@ struct GroupCode {
     responses(
         (status = 200, description = "The code", content(
             (GroupCode = "application/json"), (String = "image/svg+xml"), (Vec<u8> = "image/png"))),
-        (status = 409, description = "`wrong-state`: it is not paid, or all its tickets are void; `upgrade-not-finished`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`wrong-state`: it is not paid, or all its tickets are void; `upgrade-not-finished`"),
     )
 )]
 pub(super) async fn read(
@@ -61,11 +60,15 @@ pub(super) async fn read(
     Path(id): Path<ReservationId>,
     Query(query): Query<GroupCodeQuery>,
 ) -> Result<Response, Problem> {
-    let handle = app.show_handle(id.show(), "reservation").await?;
-    let found = handle.read(|show| {
-        let reservation = show.reservations.get(&id)?;
+    let handle = app.sales(id.journal(), "reservation").await?;
+    let found = read_with_seats(&handle, |sales, show| {
+        let reservation = sales.reservations.get(&id)?;
         let tickets = reservation.tickets().filter(|ticket| !ticket.is_void()).count();
-        Some((access::owner(&authorized, id.show(), &reservation), tickets, show.edition(id)))
+        Some((
+            access::owner(&authorized, id.journal(), &reservation),
+            tickets,
+            show.map_or(0, |show| show.edition(id)),
+        ))
     });
     let Some((owner, tickets, edition)) = found else {
         return Err(handle.if_current(Problem::not_found("reservation")).await);

@@ -7,6 +7,7 @@ use common::authz::jwt::JwkSet;
 use common::http::{Json, Path, Query};
 use common::{Problem, ReservationId, ShowId, TicketId, UserId, qr};
 use domain::{Reservation, Show, Ticket, TicketStatus};
+use engine::leaders::LeaderError;
 use http::{HeaderMap, header};
 use jiff::Timestamp;
 use papers::Order;
@@ -98,7 +99,10 @@ pub(super) async fn read(
     let (id, form) = name.split_once('.').map_or((name.as_str(), None), |(id, form)| (id, Some(form)));
     let missing = || Problem::not_found("ticket");
     let id: TicketId = id.parse().map_err(|_| missing())?;
-    let handle = app.show_handle(id.show(), "ticket").await?;
+    let handle = app.engine.leaders.get(id.show()).await.map_err(|error| match error {
+        LeaderError::NoJournal => missing(),
+        other => other.into(),
+    })?;
     let found = handle.read(|show| view(&authorized, show, id));
     let Some((mut view, owner)) = found else { return Err(handle.if_current(missing()).await) };
     authorized.require_owner(owner, "ticket")?;
@@ -114,7 +118,7 @@ pub(super) async fn read(
         Some("png") => Ok(with_show_headers(&handle, png(&view.token)?)),
         Some("pdf") => {
             let found = handle.read(|show| {
-                let (reservation, ticket) = show.ticket(id)?;
+                let (reservation, ticket) = show.sales.ticket(id)?;
                 let seats = [(ticket.seat, reservation.category_of(ticket.seat))].into_iter();
                 let code = if ticket.is_void() { String::new() } else { view.token.clone() };
                 Some((Order { code, ..content::order(show, reservation, seats, &[]) }, show.plan.clone()))
@@ -131,9 +135,9 @@ pub(super) async fn read(
 
 /// Without its token and its code.
 fn view(authorized: &Authorized, show: &Show, id: TicketId) -> Option<(TicketView, Option<UserId>)> {
-    let (reservation, ticket) = show.ticket(id)?;
+    let (reservation, ticket) = show.sales.ticket(id)?;
     let seat = show.plan.place(ticket.seat).name.to_owned();
-    let conditions = show.category_terms(&reservation, ticket.seat);
+    let conditions = show.sales.category_terms(&reservation, ticket.seat);
     let view = TicketView {
         id,
         reservation_id: reservation.id,
@@ -150,14 +154,14 @@ fn view(authorized: &Authorized, show: &Show, id: TicketId) -> Option<(TicketVie
         outside: ticket.is_outside(),
         show: ShowBrief::of(show),
     };
-    Some((view, access::owner(authorized, id.show(), &reservation)))
+    Some((view, access::owner(authorized, id.journal(), &reservation)))
 }
 
 /// The price category of the ticket's seat.
 pub fn category(show: &Show, reservation: &Reservation, ticket: &Ticket) -> String {
     reservation
         .category_of(ticket.seat)
-        .map(|category| show.category(category).to_owned())
+        .map(|category| show.sales.category(category).to_owned())
         .unwrap_or_default()
 }
 

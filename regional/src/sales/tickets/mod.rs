@@ -15,18 +15,19 @@ mod tests;
 mod wallets;
 
 use common::authz::Permission;
-use common::routes;
-use utoipa_axum::router::OpenApiRouter;
 
 pub use self::http::category;
 pub use self::keys::{TicketClaims, TicketKeys};
 pub use self::look::poster;
 pub use self::short_code::Subject;
 pub use self::wallets::Wallets;
-use crate::runtime::app::App;
-use crate::runtime::feature::Feature;
+use crate::runtime::feature::{Feature, router};
 
-pub const FEATURE: Feature = Feature { routes, permissions: PERMISSIONS, ..Feature::NONE };
+pub const FEATURE: Feature = Feature {
+    routes: router![[http::keys], [http::read], [group_code::read], [of_order::read]],
+    permissions: PERMISSIONS,
+    ..Feature::NONE
+};
 
 const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/tickets/keys", Permission::Public),
@@ -34,11 +35,3 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/reservations/{id}/group-code", Permission::OwnerOr("ticket", "read")),
     ("GET", "/v1/reservations/{id}/ticket", Permission::OwnerOr("ticket", "read")),
 ];
-
-fn routes() -> OpenApiRouter<App> {
-    OpenApiRouter::new()
-        .routes(routes!(http::keys))
-        .routes(routes!(http::read))
-        .routes(routes!(group_code::read))
-        .routes(routes!(of_order::read))
-}

@@ -4,7 +4,6 @@ use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use common::authz::Authorized;
 use common::http::{Json, Path, Query};
-use common::problem::ProblemDetails;
 use common::{Problem, ReservationId};
 use domain::{Obstacle, Refusal};
 use http::{HeaderMap, header};
@@ -20,6 +19,7 @@ use super::{Wallets, content};
 use crate::runtime::app::App;
 use crate::runtime::commands::with_show_headers;
 use crate::sales::access;
+use crate::sales::access::read_with_seats;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
@@ -79,8 +79,7 @@ struct OrderTicket {
         (status = 200, description = "The ticket", content(
             (OrderTicket = "application/json"), (Vec<u8> = "application/pdf"), (String = "text/calendar"),
             (Vec<u8> = "application/vnd.apple.pkpass"))),
-        (status = 409, description = "`wrong-state`: it is not paid, or all its tickets are void; `upgrade-not-finished`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`wrong-state`: it is not paid, or all its tickets are void; `upgrade-not-finished`"),
     )
 )]
 pub(super) async fn read(
@@ -90,28 +89,26 @@ pub(super) async fn read(
     Path(id): Path<ReservationId>,
     Query(query): Query<OrderTicketQuery>,
 ) -> Result<Response, Problem> {
-    let handle = app.show_handle(id.show(), "reservation").await?;
-    let found = handle.read(|show| {
-        let reservation = show.reservations.get(&id)?;
+    let handle = app.sales(id.journal(), "reservation").await?;
+    let found = read_with_seats(&handle, |sales, show| {
+        let reservation = sales.reservations.get(&id)?;
         let seats = reservation
             .tickets()
             .filter(|ticket| !ticket.is_void())
             .map(|ticket| (ticket.seat, reservation.category_of(ticket.seat)));
-        let order = content::order(show, reservation, seats, &show.receipts_of(&reservation));
-        Some((
-            access::owner(&authorized, id.show(), &reservation),
-            order,
-            show.plan.clone(),
-            show.edition(id),
-        ))
+        let content = show.map(|show| {
+            let order = content::order(show, reservation, seats, &sales.receipts_of(&reservation));
+            (order, show.plan.clone(), show.edition(id))
+        });
+        Some((access::owner(&authorized, id.journal(), &reservation), content))
     });
-    let Some((owner, mut order, plan, edition)) = found else {
+    let Some((owner, content)) = found else {
         return Err(handle.if_current(Problem::not_found("reservation")).await);
     };
     authorized.require_owner(owner, "reservation")?;
-    if order.seats.is_empty() {
+    let Some((mut order, plan, edition)) = content.filter(|(order, ..)| !order.seats.is_empty()) else {
         return Err(handle.if_current(Refusal::WrongState(Obstacle::NoValidTicket)).await);
-    }
+    };
     let (format, languages) = (query.format.unwrap_or_default(), languages(&headers));
     let formats = Formats::new(&languages, &order.country);
     let response = match format {

@@ -5,7 +5,7 @@
 
 use std::sync::LazyLock;
 
-use common::{ReservationId, ShowId, TicketId};
+use common::{JournalId, ReservationId, ShowId, TicketId};
 use data_encoding::{Encoding, Specification};
 use ring::signature::{ED25519, Ed25519KeyPair, KeyPair, UnparsedPublicKey};
 
@@ -32,16 +32,16 @@ pub enum Subject {
 
 pub fn of_ticket(key: &Ed25519KeyPair, id: TicketId, seat: &str) -> String {
     let seat = if seat.len() <= MAX_SEAT_BYTES { seat } else { "" };
-    sign(key, TICKET, (id.own(), id.show()), seat.as_bytes())
+    sign(key, TICKET, (id.own(), id.journal()), seat.as_bytes())
 }
 
 pub fn of_group(key: &Ed25519KeyPair, id: ReservationId, tickets: usize, edition: u8) -> String {
     let mut detail = vec![u8::try_from(tickets).unwrap_or(u8::MAX)];
     detail.extend((edition > 0).then_some(edition));
-    sign(key, GROUP, (id.own(), id.show()), &detail)
+    sign(key, GROUP, (id.own(), id.journal()), &detail)
 }
 
-fn sign(key: &Ed25519KeyPair, kind: &str, (own, show): ([u8; 10], ShowId), detail: &[u8]) -> String {
+fn sign(key: &Ed25519KeyPair, kind: &str, (own, show): ([u8; 10], JournalId), detail: &[u8]) -> String {
     let mut bytes = [&key.public_key().as_ref()[..2], &own, show.0.as_bytes(), detail].concat();
     bytes.extend_from_slice(key.sign(&[CONTEXT, kind.as_bytes(), &bytes].concat()).as_ref());
     format!("{kind}{}", LETTERS.encode(&bytes))

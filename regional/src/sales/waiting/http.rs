@@ -4,20 +4,19 @@ use axum::extract::State;
 use axum::response::Response;
 use common::authz::Authorized;
 use common::http::{Json, Path};
-use common::problem::ProblemDetails;
 use common::{Problem, ShowId, UserId, clock};
 use domain::waiting::{Application, MAX_SEATS, WaitingCommand, Wish};
-use domain::{Command, Decision};
-use engine::leaders::ShowHandle;
+use domain::{Aggregate, Decision, Show, ShowCommand};
+use engine::leaders::Handle;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::view::{WaitingDemand, WaitingEntry, entry_of, is_open};
 use crate::runtime::app::App;
 use crate::runtime::commands::{
-    CallerContext, ErrorResponse, RequestOrigin, send_command, with_show_headers,
+    CallerContext, ErrorResponse, RequestOrigin, require_show, send_to_show, with_show_headers,
 };
-use crate::runtime::origin::ClientAddress;
+use crate::sales::access::read_with_seats;
 use crate::sales::reservations::keeping::{self, Person};
 use crate::sales::reservations::reference;
 
@@ -47,7 +46,7 @@ pub(super) fn accounts(authorized: &Authorized) -> Vec<UserId> {
 }
 
 /// The account under which the caller waits already, or else the caller's own.
-fn customer(handle: &ShowHandle, authorized: &Authorized) -> Result<UserId, Problem> {
+fn customer(handle: &Handle<Show>, authorized: &Authorized) -> Result<UserId, Problem> {
     let accounts = accounts(authorized);
     let waits = handle.read(|show| {
         entry_of(show, &accounts).filter(|entry| is_open(show, entry)).map(|entry| entry.application.customer)
@@ -55,7 +54,7 @@ fn customer(handle: &ShowHandle, authorized: &Authorized) -> Result<UserId, Prob
     waits.or(accounts.first().copied()).ok_or_else(Problem::forbidden)
 }
 
-async fn respond(handle: &ShowHandle, authorized: &Authorized) -> Result<Response, ErrorResponse> {
+async fn respond(handle: &Handle<Show>, authorized: &Authorized) -> Result<Response, ErrorResponse> {
     let accounts = accounts(authorized);
     let entry = handle.read(|show| entry_of(show, &accounts).map(|entry| WaitingEntry::of(show, entry)));
     match entry {
@@ -77,7 +76,7 @@ pub(super) async fn read(
     authorized: Authorized,
     Path(id): Path<ShowId>,
 ) -> Result<Response, ErrorResponse> {
-    respond(&app.show_handle(id, "show").await?, &authorized).await
+    respond(&app.engine.leaders.get(id).await?, &authorized).await
 }
 
 /// Join a waiting list
@@ -92,41 +91,39 @@ pub(super) async fn read(
     params(("id" = ShowId, Path)), request_body = WaitingWish,
     responses(
         (status = 200, description = "The entry", body = WaitingEntry),
-        (status = 403, description = "`email-not-confirmed`, `forbidden`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 403, description = "`email-not-confirmed`, `forbidden`"),
         (status = 409, description = "`wrong-state`, `not-on-sale`, `seat-limit`, `address-limit`, `hold-limit`, \
-            `upgrade-not-finished`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+            `upgrade-not-finished`"),
     )
 )]
 pub(super) async fn join(
     State(app): State<App>,
     authorized: Authorized,
     origin: RequestOrigin,
-    ClientAddress(from): ClientAddress,
     Path(id): Path<ShowId>,
     Json(WaitingWish { seats, wheelchair }): Json<WaitingWish>,
 ) -> Result<Response, ErrorResponse> {
+    let from = origin.public_address();
     if !(1..=MAX_SEATS).contains(&seats) {
         return Err(Problem::invalid("seats", format!("must be between 1 and {MAX_SEATS}")).into());
     }
-    let handle = app.show_handle(id, "show").await?;
+    let handle = require_show(&app, id.into()).await?;
     if !app.config.notices {
         return Err(
             Problem::wrong_state("no-mail", "the cinema sends no mails, so it has no waiting list").into()
         );
     }
     let customer = customer(&handle, &authorized)?;
-    let command = Command::Waiting(WaitingCommand::Join(Application {
+    let command = ShowCommand::Waiting(WaitingCommand::Join(Application {
         customer,
         wish: Wish { seats, wheelchair },
         origin: from.map(|from| app.origins.of(id, from)),
         reference: reference(),
         chance: rand::random(),
     }));
-    let request = CallerContext::new(&authorized, origin, false).request(command, None, "", &id)?;
+    let request = CallerContext::new(&authorized, origin, false).unkeyed(command);
     // Nobody should confirm an address only to be refused.
-    let decision = handle.read(|show| domain::decide_at(show, &request, clock::now(), app.view.version()));
+    let decision = handle.read(|show| show.decide_request(&request, clock::now(), app.view.version()));
     if let Decision::Refuse(refusal) = decision {
         return Err(handle.if_current(refusal).await.into());
     }
@@ -148,10 +145,10 @@ pub(super) async fn leave(
     origin: RequestOrigin,
     Path(id): Path<ShowId>,
 ) -> Result<Response, ErrorResponse> {
-    let handle = app.show_handle(id, "show").await?;
-    let command = Command::Waiting(WaitingCommand::Leave(customer(&handle, &authorized)?));
-    let request = CallerContext::new(&authorized, origin, false).request(command, None, "", &id)?;
-    respond(&send_command(&app, id, request).await?.handle, &authorized).await
+    let handle = require_show(&app, id.into()).await?;
+    let command = ShowCommand::Waiting(WaitingCommand::Leave(customer(&handle, &authorized)?));
+    let request = CallerContext::new(&authorized, origin, false).unkeyed(command);
+    respond(&send_to_show(&app, id, request).await?.handle, &authorized).await
 }
 
 /// Read the demand for a show
@@ -167,8 +164,9 @@ pub(super) async fn demand(
     _: Authorized,
     Path(id): Path<ShowId>,
 ) -> Result<Response, Problem> {
-    let handle = app.show_handle(id, "show").await?;
-    Ok(with_show_headers(&handle, Json(handle.read(WaitingDemand::of))))
+    let handle = app.sales(id.into(), "show").await?;
+    let demand = read_with_seats(&handle, |_, show| show.map(WaitingDemand::of));
+    Ok(with_show_headers(&handle, Json(demand.unwrap_or_default())))
 }
 
 /// Pause or resume a waiting list
@@ -179,18 +177,18 @@ pub(super) async fn demand(
     params(("id" = ShowId, Path)), request_body = WaitingListChange,
     responses(
         (status = 200, description = "The demand", body = WaitingDemand),
-        (status = 409, description = "`upgrade-not-finished`", body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`upgrade-not-finished`"),
     )
 )]
 pub(super) async fn pause(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(id): Path<ShowId>,
     Json(change): Json<WaitingListChange>,
 ) -> Result<Response, ErrorResponse> {
-    let command = Command::Waiting(WaitingCommand::Pause(change.paused));
-    let request = CallerContext::new(&authorized, origin, true).request(command, None, "", &id)?;
-    let handle = send_command(&app, id, request).await?.handle;
+    require_show(&app, id.into()).await?;
+    let command = ShowCommand::Waiting(WaitingCommand::Pause(change.paused));
+    let request = caller.unkeyed(command);
+    let handle = send_to_show(&app, id, request).await?.handle;
     Ok(with_show_headers(&handle, Json(handle.read(WaitingDemand::of))))
 }

@@ -61,7 +61,7 @@ async fn earliest<T>(
 ) -> Result<(Vec<T>, bool), Problem> {
     app.projection_queue.caught_up().await;
     let sql = format!("{select} ORDER BY s.starts_at, s.id LIMIT {}", MAX_ITEMS + 1);
-    let rows = app.db().await?.query(&sql, &[&clock::now(), key]).await.map_err(db_failed)?;
+    let rows = app.query(&sql, &[&clock::now(), key]).await?;
     let items = rows.iter().take(MAX_ITEMS).map(|row| {
         let Stored(show) = row.try_get::<_, Stored<ShowBrief>>("view").map_err(db_failed)?;
         Ok(item(ShowId(row.get("id")), show, row))

@@ -7,13 +7,19 @@ mod tests;
 mod view;
 
 use common::authz::Permission;
-use common::routes;
-use utoipa_axum::router::OpenApiRouter;
 
-use crate::runtime::app::App;
-use crate::runtime::feature::Feature;
+use crate::runtime::feature::{Feature, router};
 
-pub const FEATURE: Feature = Feature { routes, permissions: PERMISSIONS, ..Feature::NONE };
+pub const FEATURE: Feature = Feature {
+    routes: router![
+        [http::read, http::join, http::leave],
+        [http::demand, http::pause],
+        [lists::of_cinema],
+        [lists::own]
+    ],
+    permissions: PERMISSIONS,
+    ..Feature::NONE
+};
 
 const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/shows/{id}/waiting-list/me", Permission::Role("reservation", "create")),
@@ -25,11 +31,3 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/cinemas/{id}/waiting-lists", Permission::Role("reservation", "read")),
     ("GET", "/v1/waiting-list-entries", Permission::SignedIn),
 ];
-
-fn routes() -> OpenApiRouter<App> {
-    OpenApiRouter::new()
-        .routes(routes!(http::read, http::join, http::leave))
-        .routes(routes!(http::demand, http::pause))
-        .routes(routes!(lists::of_cinema))
-        .routes(routes!(lists::own))
-}

@@ -27,7 +27,7 @@ impl WaitingStatus {
             Progress::Waiting if check_open(show, clock::now()).is_ok() => Self::Waiting,
             Progress::Waiting => Self::Closed,
             Progress::Left => Self::Left,
-            Progress::Offered(id) => match show.reservations.get(&id) {
+            Progress::Offered(id) => match show.sales.reservations.get(&id) {
                 Some(offer) if offer.status == ReservationStatus::Reserved => Self::Offered,
                 Some(offer) if offer.has_tickets() => Self::Bought,
                 _ => Self::Missed,
@@ -76,7 +76,8 @@ impl WaitingEntry {
         let ahead = show.waiting.queue().position(|other| other.application.customer == application.customer);
         let reservation_id = if let Progress::Offered(id) = entry.progress { Some(id) } else { None };
         let offer = reservation_id.filter(|_| status == WaitingStatus::Offered);
-        let expires_at = offer.and_then(|id| show.reservations.get(&id)).map(|offer| offer.expires_at.time());
+        let expires_at =
+            offer.and_then(|id| show.sales.reservations.get(&id)).map(|offer| offer.expires_at.time());
         Self {
             show_id: show.id(),
             status,

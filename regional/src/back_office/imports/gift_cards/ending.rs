@@ -1,7 +1,7 @@
 //! Ends the cards that an earlier import created, and that the file lists as void.
 
 use common::Problem;
-use domain::imports::CardImport;
+use domain::gift_book::CardImport;
 use tables::{Change, Outcome, Question, Report, RowReport};
 
 use super::read::Card;

@@ -5,7 +5,7 @@ mod ending;
 mod read;
 
 use common::{Currency, Money, Problem, clock};
-use domain::imports::CardImport;
+use domain::gift_book::CardImport;
 use jiff::tz::TimeZone;
 use tables::{Balances, Change, Outcome, Report, Row, RowReport};
 

@@ -39,8 +39,7 @@ pub async fn publish(
         }
         let key = format!("{:032x}", rand::random::<u128>());
         let outcome = if is_dry_run {
-            let conflicts = programme::check(app, cinema, caller, &key, &publication).await?;
-            programme::Outcome { conflicts, ..Default::default() }
+            programme::dry_run(app, cinema, caller.clone(), &key, &publication).await?
         } else {
             programme::publish(app, cinema, caller.clone(), &key, publication).await?
         };

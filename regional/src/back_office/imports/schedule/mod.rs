@@ -34,7 +34,7 @@ const HALL_WORDS: [&str; 10] =
 /// The shows from a month ago on. Rows about earlier ones are skipped anyway.
 const SHOWS: &str = "
 SELECT id, hall_id, movie_id, starts_at, ends_at, status = 'canceled' AS is_canceled, view - 'terms' - 'prices' AS view
-  FROM shows WHERE cinema_id = $1 AND starts_at >= $2 AND NOT is_business_day(hall_id)";
+  FROM shows WHERE cinema_id = $1 AND starts_at >= $2 AND hall_id IN (SELECT id FROM halls WHERE cinema_id = $1)";
 
 pub(super) struct Planned {
     pub id: ShowId,

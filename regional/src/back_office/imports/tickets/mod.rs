@@ -8,10 +8,9 @@ mod void;
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
 
-use common::text;
-use common::{Problem, ReservationId, ShowId, TicketId, clock};
+use common::{Problem, ReservationId, ShowId, TicketId, clock, text};
 use domain::imports::{Barcode, OldSale, OldTicket, Placement, Unplaced, place_after};
-use domain::{Command, Show};
+use domain::{Show, ShowCommand};
 use engine::leaders::{CommandResult, LeaderError};
 use futures::StreamExt;
 use jiff::Timestamp;
@@ -58,21 +57,18 @@ pub(super) struct Placed {
 
 impl Call for TicketsCall {
     const NAME: &'static str = "import-tickets";
+    type Id = ShowId;
     type Reply = Vec<Placed>;
 
     async fn run(&self, app: &App, show: ShowId) -> Result<Vec<Placed>, LeaderError> {
         let leaders = &app.engine.leaders;
         let Some(caller) = &self.caller else {
-            let handle = leaders.get(show).await?;
-            handle.prove_current().await?;
-            return Ok(handle.read(|show| self.placed(show)));
+            return Ok(forward::current(app, show).await?.read(|show| self.placed(show)));
         };
         let sales: Arc<[OldSale]> = self.sales.as_slice().into();
         loop {
-            let command = Command::ImportTickets { sales: sales.clone(), chance: rand::random() };
-            let request = caller
-                .request(command, None, "", &())
-                .map_err(|problem| LeaderError::Broken(problem.detail))?;
+            let command = ShowCommand::ImportTickets { sales: sales.clone(), chance: rand::random() };
+            let request = caller.unkeyed(command);
             match leaders.execute(show, request).await? {
                 (_, CommandResult::Done { .. }) => {}
                 (handle, CommandResult::Already) => return Ok(handle.read(|show| self.placed(show))),
@@ -88,7 +84,7 @@ impl TicketsCall {
     fn placed(&self, show: &Show) -> Vec<Placed> {
         let placed = |(ticket, placement): (&OldTicket, Placement)| Placed {
             reservation: match placement {
-                Placement::Known(id) => show.ticket(id).map(|(reservation, _)| reservation.id),
+                Placement::Known(id) => show.sales.ticket(id).map(|(reservation, _)| reservation.id),
                 _ => None,
             },
             placement,

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use common::{RefundId, ReservationId, ShowId, TicketId, clock};
 use domain::imports::{Barcode, OldTicket, StillValid, VoidTicket, still_valid};
-use domain::{Cancel, Command, versions};
+use domain::{Cancel, ShowCommand, versions};
 use engine::leaders::LeaderError;
 use serde::{Deserialize, Serialize};
 use tables::{Change, Outcome, Question, Report};
@@ -27,12 +27,12 @@ pub struct VoidCall {
 
 impl Call for VoidCall {
     const NAME: &'static str = "import-void-tickets";
+    type Id = ShowId;
     type Reply = Vec<Vec<StillValid>>;
 
     async fn run(&self, app: &App, show: ShowId) -> Result<Self::Reply, LeaderError> {
         let leaders = &app.engine.leaders;
-        let mut handle = leaders.get(show).await?;
-        handle.prove_current().await?;
+        let mut handle = forward::current(app, show).await?;
         let found = handle.read(|show| still_valid(show, &self.kept, &self.void));
         let Some(caller) = &self.caller else { return Ok(found) };
         let mut orders = BTreeMap::<ReservationId, Vec<String>>::new();
@@ -41,9 +41,9 @@ impl Call for VoidCall {
         }
         for (reservation, seats) in orders {
             let refund = RefundId::new(show, clock::now(), rand::random());
-            let command = Command::Cancel(Cancel { reservation, seats: Some(seats), by_staff: true, refund });
-            let request = caller.request(command, None, "", &());
-            let request = request.map_err(|problem| LeaderError::Broken(problem.detail))?;
+            let command =
+                ShowCommand::Cancel(Cancel { reservation, seats: Some(seats), by_staff: true, refund });
+            let request = caller.unkeyed(command);
             // After a refusal, the reply has the tickets.
             handle = leaders.execute(show, request).await?.0;
         }

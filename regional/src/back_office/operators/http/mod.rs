@@ -10,9 +10,7 @@ use std::time::Duration;
 
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use common::authz::Authorized;
 use common::http::{Json, Path};
-use common::problem::ProblemDetails;
 use common::{Problem, RegionName};
 use http::StatusCode;
 use raft::client::{RegionRecord, RegistryError};
@@ -23,7 +21,7 @@ use utoipa::ToSchema;
 
 use crate::runtime::app::App;
 use crate::runtime::audit::{Line, RegistryCommandRecord};
-use crate::runtime::commands::RequestOrigin;
+use crate::runtime::commands::CallerContext;
 
 /// The maximum number of shows at risk in a response.
 const MAX_SHOWS_AT_RISK: usize = 100;
@@ -93,23 +91,18 @@ impl RegionView {
     responses(
         (status = 202, description = "The region is draining", body = RegionView),
         (status = 409, description = "`last-region`: no other region is up; `region-not-up`: the region is down; \
-                                      `another-region-drains`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+                                      `another-region-drains`"),
     )
 )]
 pub async fn drain(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(name): Path<String>,
 ) -> Result<Response, Problem> {
     let name = known(&app, &name)?;
-    tracing::warn!(region = %name, by = operator_name(&authorized), "operator drains a region");
-    let order = begin(&app, &authorized, &origin, "region.drain", &name).await?;
-    let drained = app.registry.drain(&name).await;
-    order.record_outcome(&app, &drained, audited).await;
-    let region = drained.map_err(refused)?;
-    Ok((StatusCode::ACCEPTED, Json(RegionView::of(&app, &region))).into_response())
+    tracing::warn!(region = %name, by = operator_name(&caller), "operator drains a region");
+    let order = begin(&app, &caller, "region.drain", &name).await?;
+    respond(&app, order, app.registry.drain(&name).await).await
 }
 
 /// End the draining of a region
@@ -120,23 +113,18 @@ pub async fn drain(
     params(("name" = String, Path)),
     responses(
         (status = 202, description = "The region accepts shows again", body = RegionView),
-        (status = 409, description = "`region-not-up`: the region is down; `region-removed`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`region-not-up`: the region is down; `region-removed`"),
     )
 )]
 pub async fn undrain(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(name): Path<String>,
 ) -> Result<Response, Problem> {
     let name = known(&app, &name)?;
-    tracing::warn!(region = %name, by = operator_name(&authorized), "operator undrains a region");
-    let order = begin(&app, &authorized, &origin, "region.undrain", &name).await?;
-    let undrained = app.registry.undrain(&name).await;
-    order.record_outcome(&app, &undrained, audited).await;
-    let region = undrained.map_err(refused)?;
-    Ok((StatusCode::ACCEPTED, Json(RegionView::of(&app, &region))).into_response())
+    tracing::warn!(region = %name, by = operator_name(&caller), "operator undrains a region");
+    let order = begin(&app, &caller, "region.undrain", &name).await?;
+    respond(&app, order, app.registry.undrain(&name).await).await
 }
 
 /// Declare that a region's Postgres was restored from a backup
@@ -151,19 +139,15 @@ pub async fn undrain(
 )]
 pub async fn restored(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(name): Path<String>,
 ) -> Result<Response, Problem> {
     let name = known(&app, &name)?;
     let record = app.view.regions().into_iter().find(|region| region.name == name);
     let incarnation = record.ok_or_else(|| Problem::not_found("region"))?.incarnation;
-    tracing::warn!(region = %name, by = operator_name(&authorized), incarnation, "operator declares a store restored");
-    let order = begin(&app, &authorized, &origin, "region.restored", &name).await?;
-    let declared = app.registry.report_lost_store(&name, incarnation).await;
-    order.record_outcome(&app, &declared, audited).await;
-    let region = declared.map_err(refused)?;
-    Ok((StatusCode::ACCEPTED, Json(RegionView::of(&app, &region))).into_response())
+    tracing::warn!(region = %name, by = operator_name(&caller), incarnation, "operator declares a store restored");
+    let order = begin(&app, &caller, "region.restored", &name).await?;
+    respond(&app, order, app.registry.report_lost_store(&name, incarnation).await).await
 }
 
 /// The operator's consent to the loss of changes.
@@ -198,21 +182,19 @@ struct GivenUp {
     responses(
         (status = 202, description = "The region was removed from all replica sets", body = GivenUp),
         (status = 409, description = "`region-not-down`; `shows-at-risk`: of `at_risk` shows, the first of which are \
-                                      in `shows`, something acknowledged may be lost, and the request did not say so",
-         body = ProblemDetails, content_type = "application/problem+json"),
+                                      in `shows`, something acknowledged may be lost, and the request did not say so"),
     )
 )]
 pub async fn give_up(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(name): Path<String>,
     Json(body): Json<GiveUp>,
 ) -> Result<Response, Problem> {
     let name = known(&app, &name)?;
     require_int64("at_risk", body.at_risk)?;
-    tracing::warn!(region = %name, by = operator_name(&authorized), at_risk = body.at_risk, "operator gives up a region");
-    let order = begin(&app, &authorized, &origin, "region.give_up", &name).await?;
+    tracing::warn!(region = %name, by = operator_name(&caller), at_risk = body.at_risk, "operator gives up a region");
+    let order = begin(&app, &caller, "region.give_up", &name).await?;
     let given_up = app.registry.give_up(&name, body.at_risk).await;
     let outcome = |(region, at_risk): &(RegionRecord, u64)| json!({ "state": RegionState::from(region.state), "incarnation": region.incarnation, "at_risk": at_risk });
     order.record_outcome(&app, &given_up, outcome).await;
@@ -250,27 +232,6 @@ async fn at_risk(app: &App, name: &RegionName, accepted: u64, why: String) -> Pr
 fn known(app: &App, name: &str) -> Result<RegionName, Problem> {
     let found = app.regions().iter().find(|region| region.as_str() == name).cloned();
     found.ok_or_else(|| Problem::not_found("region"))
-}
-
-fn operator_name(authorized: &Authorized) -> String {
-    authorized.user().map_or_else(|| "nobody".to_owned(), |user| user.to_string())
-}
-
-/// Records a command about a region for the audit log, before the command is sent to the registry.
-async fn begin(
-    app: &App,
-    authorized: &Authorized,
-    origin: &RequestOrigin,
-    action: &'static str,
-    name: &RegionName,
-) -> Result<RegistryCommandRecord, Problem> {
-    let line = Line::new(app.region(), authorized.user(), origin.address_text(), action, name.to_string());
-    let record = app.view.regions().into_iter().find(|region| region.name == *name);
-    let line = match record {
-        Some(record) => line.before(audited(&record)),
-        None => line,
-    };
-    RegistryCommandRecord::begin(app, line).await
 }
 
 /// The fields of a region that the audit log records.
@@ -320,4 +281,28 @@ pub fn refused(error: RegistryError) -> Problem {
 fn require_int64(field: &str, value: u64) -> Result<(), Problem> {
     let checked = i64::try_from(value).map(|_| ());
     checked.map_err(|_| Problem::invalid(field, "must be less than 2^63"))
+}
+
+async fn respond(
+    app: &App,
+    order: RegistryCommandRecord,
+    changed: Result<RegionRecord, RegistryError>,
+) -> Result<Response, Problem> {
+    order.record_outcome(app, &changed, audited).await;
+    Ok((StatusCode::ACCEPTED, Json(RegionView::of(app, &changed.map_err(refused)?))).into_response())
+}
+
+fn operator_name(caller: &CallerContext) -> String {
+    caller.by.map_or_else(|| "nobody".to_owned(), |user| user.to_string())
+}
+
+/// Records a command about a region, with its present state.
+async fn begin(
+    app: &App,
+    caller: &CallerContext,
+    action: &'static str,
+    name: &RegionName,
+) -> Result<RegistryCommandRecord, Problem> {
+    let before = app.view.regions().iter().find(|region| region.name == *name).map(audited);
+    RegistryCommandRecord::begin(app, Line { before, ..caller.line(app.region(), action, name) }).await
 }

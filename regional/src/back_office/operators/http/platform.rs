@@ -2,16 +2,14 @@
 
 use axum::extract::State;
 use common::Problem;
-use common::authz::Authorized;
 use common::http::Json;
-use common::problem::ProblemDetails;
 use serde_json::json;
 
 use super::cluster::{RegistryView, registry_view};
 use super::{operator_name, refused};
 use crate::runtime::app::App;
-use crate::runtime::audit::{Line, RegistryCommandRecord};
-use crate::runtime::commands::RequestOrigin;
+use crate::runtime::audit::RegistryCommandRecord;
+use crate::runtime::commands::CallerContext;
 
 /// Finish an upgrade
 ///
@@ -21,18 +19,16 @@ use crate::runtime::commands::RequestOrigin;
     post, path = "/v1/cluster/finish-upgrade", tag = "operators", operation_id = "finish_upgrade",
     responses(
         (status = 200, description = "The platform is at the newest version", body = RegistryView),
-        (status = 409, description = "`outdated-process`: a process runs an older release, or does not run",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`outdated-process`: a process runs an older release, or does not run"),
     )
 )]
 pub async fn finish_upgrade(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
 ) -> Result<Json<RegistryView>, Problem> {
-    tracing::warn!(by = operator_name(&authorized), "operator finishes an upgrade");
+    tracing::warn!(by = operator_name(&caller), "operator finishes an upgrade");
     let (action, target) = ("platform.finish_upgrade", common::version::NEWEST.to_string());
-    let line = Line::new(app.region(), authorized.user(), origin.address_text(), action, target);
+    let line = caller.line(app.region(), action, target);
     let line = line.before(json!({ "version": app.view.version() }));
     let order = RegistryCommandRecord::begin(&app, line).await?;
     let finished = app.registry.finish_upgrade().await;

@@ -4,9 +4,7 @@ use std::time::Duration;
 
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use common::authz::Authorized;
 use common::http::{Json, Path};
-use common::problem::ProblemDetails;
 use common::{Problem, RegionName};
 use http::{StatusCode, Uri};
 use raft::client::{RegionAddress, RegionRecord};
@@ -18,7 +16,7 @@ use utoipa::ToSchema;
 
 use super::{RegionView, begin, known, operator_name, refused};
 use crate::runtime::app::App;
-use crate::runtime::commands::RequestOrigin;
+use crate::runtime::commands::CallerContext;
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);
 
@@ -91,14 +89,12 @@ fn host_and_port(url: &str) -> Option<String> {
     params(("name" = String, Path)), request_body = NewRegion,
     responses(
         (status = 202, description = "The region is part of the platform", body = RegionView),
-        (status = 409, description = "`region-unreachable`; `region-removed`; `upgrade-not-finished`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`region-unreachable`; `region-removed`; `upgrade-not-finished`"),
     )
 )]
 pub async fn add(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(name): Path<String>,
     Json(body): Json<NewRegion>,
 ) -> Result<Response, Problem> {
@@ -110,8 +106,8 @@ pub async fn add(
         ));
     }
     let region = reach(&app, &address).await.map_err(|why| Problem::conflict("region-unreachable", why))?;
-    tracing::warn!(region = %region.name, by = operator_name(&authorized), "operator adds a region");
-    let order = begin(&app, &authorized, &origin, "region.add", &region.name).await?;
+    tracing::warn!(region = %region.name, by = operator_name(&caller), "operator adds a region");
+    let order = begin(&app, &caller, "region.add", &region.name).await?;
     let added = app.registry.add_region(address.clone()).await;
     order.record_outcome(&app, &added, |_| json!(address)).await;
     added.map_err(refused)?;
@@ -170,14 +166,12 @@ pub struct RegionRemoval {
     params(("name" = String, Path)), request_body = RemoveRegion,
     responses(
         (status = 202, description = "The region is leaving, or is removed", body = RegionRemoval),
-        (status = 409, description = "`region-has-cinemas`; `region-not-drained`; `too-few-regions`; `upgrade-not-finished`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`region-has-cinemas`; `region-not-drained`; `too-few-regions`; `upgrade-not-finished`"),
     )
 )]
 pub async fn remove(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(name): Path<String>,
     Json(body): Json<RemoveRegion>,
 ) -> Result<Response, Problem> {
@@ -191,8 +185,8 @@ pub async fn remove(
     let mut removal = RegionRemoval { removed: false, shows_replicated };
     // Only the first and the last call change something, and belong in the audit log.
     if shows_replicated == 0 || !app.view.platform().leaving.contains(&name) {
-        tracing::warn!(region = %name, by = operator_name(&authorized), "operator removes a region");
-        let order = begin(&app, &authorized, &origin, "region.remove", &name).await?;
+        tracing::warn!(region = %name, by = operator_name(&caller), "operator removes a region");
+        let order = begin(&app, &caller, "region.remove", &name).await?;
         let removed = app.registry.remove_region(&name).await;
         order.record_outcome(&app, &removed, |removed| json!({ "removed": removed })).await;
         removal.removed = removed.map_err(refused)?;

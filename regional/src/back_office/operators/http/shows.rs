@@ -2,10 +2,8 @@
 
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
-use common::authz::Authorized;
 use common::http::{Json, Path};
-use common::problem::ProblemDetails;
-use common::{Problem, RegionName, ShowId};
+use common::{JournalId, Problem, RegionName};
 use engine::headers::SHOW_EPOCH;
 use engine::journal::Led;
 use http::{HeaderValue, StatusCode, header};
@@ -17,8 +15,8 @@ use utoipa::ToSchema;
 
 use super::{RegionState, operator_name, refused};
 use crate::runtime::app::App;
-use crate::runtime::audit::{Line, RegistryCommandRecord};
-use crate::runtime::commands::RequestOrigin;
+use crate::runtime::audit::RegistryCommandRecord;
+use crate::runtime::commands::CallerContext;
 use crate::runtime::outage::db_failed;
 
 /// The maximum number of leader changes in a response. The newest are listed first.
@@ -28,7 +26,7 @@ const HISTORY: i64 = 50;
 #[derive(Debug, Serialize, ToSchema)]
 pub struct Ownership {
     #[schema(value_type = String)]
-    show_id: ShowId,
+    show_id: JournalId,
     #[schema(value_type = String, example = "eu")]
     home: RegionName,
     #[schema(value_type = String, example = "us")]
@@ -95,7 +93,7 @@ pub struct NewMove {
 #[derive(Debug, Serialize, ToSchema)]
 pub struct Move {
     #[schema(value_type = String)]
-    show_id: ShowId,
+    show_id: JournalId,
     #[schema(value_type = String)]
     from: RegionName,
     #[schema(value_type = String)]
@@ -111,12 +109,12 @@ pub struct Move {
 /// The owner handles the request, and becomes the leader of the show if there is none.
 #[utoipa::path(
     get, path = "/v1/shows/{id}/ownership", tag = "operators", operation_id = "get_ownership",
-    params(("id" = ShowId, Path)),
+    params(("id" = JournalId, Path)),
     responses((status = 200, description = "The present state in the registry", body = Ownership))
 )]
-pub async fn ownership(State(app): State<App>, Path(id): Path<ShowId>) -> Result<Response, Problem> {
+pub async fn ownership(State(app): State<App>, Path(id): Path<JournalId>) -> Result<Response, Problem> {
     let led = app.engine.leaders.position(id).await?;
-    let record = app.registry.get_show(id).await.map_err(refused)?;
+    let record = app.registry.get_journal(id).await.map_err(refused)?;
     let record = record.ok_or_else(|| Problem::not_found("show"))?;
     let (regions, sessions) = (app.view.regions(), app.view.sessions());
     let replica = |name: &RegionName| Replica {
@@ -131,7 +129,7 @@ pub async fn ownership(State(app): State<App>, Path(id): Path<ShowId>) -> Result
         seq,
         since: at,
     };
-    let leaderships = app.engine.journal.leaderships(id, HISTORY).await.map_err(db_failed)?;
+    let leaderships = app.engine.store.leaderships(id, HISTORY).await.map_err(db_failed)?;
     let state = match () {
         () if led.ballot.epoch != record.epoch => OwnershipState::Moving,
         () if !record.prior.is_empty() => OwnershipState::Changing,
@@ -157,19 +155,17 @@ pub async fn ownership(State(app): State<App>, Path(id): Path<ShowId>) -> Result
 /// returns the same move.
 #[utoipa::path(
     post, path = "/v1/shows/{id}/moves", tag = "operators", operation_id = "move_show",
-    params(("id" = ShowId, Path)), request_body = NewMove,
+    params(("id" = JournalId, Path)), request_body = NewMove,
     responses(
         (status = 202, description = "The move has begun; read `Location` to see when it has ended", body = Move),
         (status = 409, description = "`unknown-region`, `region-not-up`, `not-a-replica`; `epoch-passed`, \
-                                      `move-under-way`: somebody else moves it",
-         body = ProblemDetails, content_type = "application/problem+json"),
+                                      `move-under-way`: somebody else moves it"),
     )
 )]
 pub async fn start_move(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
-    Path(id): Path<ShowId>,
+    caller: CallerContext,
+    Path(id): Path<JournalId>,
     Json(NewMove { to, if_epoch }): Json<NewMove>,
 ) -> Result<Response, Problem> {
     if let Some(epoch) = if_epoch {
@@ -181,12 +177,12 @@ pub async fn start_move(
         return Err(Problem::conflict("unknown-region", "there is no region of that name; see /v1/regions"));
     };
     let expected_epoch = if_epoch.unwrap_or(led_epoch);
-    tracing::warn!(show = %id, %to, epoch = expected_epoch, by = operator_name(&authorized), "operator moves a show");
-    let line = Line::new(app.region(), authorized.user(), origin.address_text(), "show.move", id.to_string());
+    tracing::warn!(show = %id, %to, epoch = expected_epoch, by = operator_name(&caller), "operator moves a show");
+    let line = caller.line(app.region(), "show.move", id);
     let order =
         RegistryCommandRecord::begin(&app, line.before(json!({ "owner": app.region(), "epoch": led_epoch })))
             .await?;
-    let moved = app.registry.move_show(id, &to, expected_epoch).await;
+    let moved = app.registry.move_journal(id, &to, expected_epoch).await;
     order
         .record_outcome(&app, &moved, |record| json!({ "owner": record.owner, "epoch": record.epoch }))
         .await;

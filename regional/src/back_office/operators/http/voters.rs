@@ -3,9 +3,7 @@
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use common::Problem;
-use common::authz::Authorized;
 use common::http::{Json, Path};
-use common::problem::ProblemDetails;
 use common::proto::registry::StatusReply;
 use http::StatusCode;
 use raft::client::RegistryError;
@@ -14,8 +12,8 @@ use serde_json::json;
 use super::cluster::{RegistryView, registry_view};
 use super::{operator_name, refused};
 use crate::runtime::app::App;
-use crate::runtime::audit::{Line, RegistryCommandRecord};
-use crate::runtime::commands::RequestOrigin;
+use crate::runtime::audit::RegistryCommandRecord;
+use crate::runtime::commands::CallerContext;
 
 /// Let a voter vote with the disk that it has now
 ///
@@ -27,18 +25,16 @@ use crate::runtime::commands::RequestOrigin;
     responses(
         (status = 202, description = "The voter votes, or receives the log", body = RegistryView),
         (status = 409, description = "`unknown-voter`; `voter-unreachable`; `voter-has-data`: its disk is not empty; \
-                                      `change-under-way`: another voter is being changed",
-         body = ProblemDetails, content_type = "application/problem+json"),
+                                      `change-under-way`: another voter is being changed"),
     )
 )]
 pub async fn admit(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(id): Path<u64>,
 ) -> Result<Response, Problem> {
-    tracing::warn!(voter = id, by = operator_name(&authorized), "operator admits a voter");
-    let order = begin(&app, &authorized, &origin, "voter.admit", id).await?;
+    tracing::warn!(voter = id, by = operator_name(&caller), "operator admits a voter");
+    let order = RegistryCommandRecord::begin(&app, caller.line(app.region(), "voter.admit", id)).await?;
     let changed = app.registry.admit_voter(id).await;
     respond(&app, order, changed).await
 }
@@ -52,31 +48,18 @@ pub async fn admit(
     responses(
         (status = 202, description = "It has no vote any more", body = RegistryView),
         (status = 409, description = "`too-few-voters`: the others could not survive a loss; `voter-leads`; \
-                                      `change-under-way`: another voter is being changed",
-         body = ProblemDetails, content_type = "application/problem+json"),
+                                      `change-under-way`: another voter is being changed"),
     )
 )]
 pub async fn remove(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(id): Path<u64>,
 ) -> Result<Response, Problem> {
-    tracing::warn!(voter = id, by = operator_name(&authorized), "operator removes a voter");
-    let order = begin(&app, &authorized, &origin, "voter.remove", id).await?;
+    tracing::warn!(voter = id, by = operator_name(&caller), "operator removes a voter");
+    let order = RegistryCommandRecord::begin(&app, caller.line(app.region(), "voter.remove", id)).await?;
     let changed = app.registry.remove_voter(id).await;
     respond(&app, order, changed).await
-}
-
-async fn begin(
-    app: &App,
-    authorized: &Authorized,
-    origin: &RequestOrigin,
-    action: &'static str,
-    id: u64,
-) -> Result<RegistryCommandRecord, Problem> {
-    let line = Line::new(app.region(), authorized.user(), origin.address_text(), action, id.to_string());
-    RegistryCommandRecord::begin(app, line).await
 }
 
 async fn respond(

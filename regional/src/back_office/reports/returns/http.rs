@@ -4,7 +4,6 @@ use axum::extract::State;
 use axum::response::Response;
 use common::authz::Authorized;
 use common::http::{Conditions, Json, OptionalIdempotencyKey, Page, Path, with_etag};
-use common::problem::ProblemDetails;
 use common::{CinemaId, Problem, ReturnScheduleId, UserId, clock};
 use http::{HeaderMap, StatusCode};
 use jiff::Timestamp;
@@ -19,11 +18,10 @@ use crate::back_office::reports::scope::ReportedCinema;
 use crate::catalogue::cinemas;
 use crate::catalogue::shows::view::business_date;
 use crate::runtime::app::App;
-use crate::runtime::audit::Line;
-use crate::runtime::commands::RequestOrigin;
+use crate::runtime::commands::{CallerContext, RequestOrigin};
 use crate::runtime::creators::{self, Creator};
 use crate::runtime::journals;
-use crate::runtime::records::{self, Change, NewId};
+use crate::runtime::records::{self, Change, NewId, audit_line};
 
 const MAX_SCHEDULES: usize = 50;
 /// Of a return that staff ask for.
@@ -92,16 +90,6 @@ async fn find(app: &App, cinema: CinemaId, id: ReturnScheduleId) -> Result<Sched
     schedule::find(app, cinema, id).await?.ok_or_else(|| Problem::not_found("schedule"))
 }
 
-fn line(
-    app: &App,
-    (authorized, origin): (&Authorized, &RequestOrigin),
-    action: &'static str,
-    (cinema, id): (CinemaId, ReturnScheduleId),
-) -> Result<Line, Problem> {
-    let home = records::home_of(app, cinema.home_tag(), "cinema")?;
-    Ok(Line::new(&home, authorized.user(), origin.address_text(), action, id.to_string()))
-}
-
 /// List the schedules of the distributor's return
 #[utoipa::path(
     get, path = "/v1/cinemas/{id}/return-schedules", tag = "reports", operation_id = "list_return_schedules",
@@ -131,14 +119,13 @@ pub async fn list(
     request_body = ReturnSettings,
     responses(
         (status = 201, description = "Created", body = ReturnSchedule, headers(("ETag" = String))),
-        (status = 409, description = "`too-many-schedules`, `upgrade-not-finished`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`too-many-schedules`, `upgrade-not-finished`"),
     )
 )]
 pub async fn create(
     State(app): State<App>,
     authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(cinema): Path<CinemaId>,
     headers: HeaderMap,
     Json(settings): Json<ReturnSettings>,
@@ -147,10 +134,10 @@ pub async fn create(
     let settings = settings.checked()?;
     app.require_version(journals::VERSION)?;
     let content = format!("{cinema} {settings:?}");
-    let new_id = NewId::of(authorized.user(), &headers, &content, ReturnScheduleId::new().0);
+    let new_id = NewId::of(caller.by, &headers, &content, ReturnScheduleId::new().0);
     let id = ReturnScheduleId(new_id.fresh);
     let today = today(&zone)?;
-    let line = line(&app, (&authorized, &origin), "return_schedule.create", (cinema, id))?;
+    let line = audit_line(&app, cinema, &caller, "return_schedule.create", id)?;
     let line = line.after(settings.for_audit(cinema));
     let new = ScheduleRecord {
         id,
@@ -195,14 +182,13 @@ fn today(zone: &str) -> Result<jiff::civil::Date, Problem> {
     request_body = ReturnSettings,
     responses(
         (status = 200, description = "The changed schedule", body = ReturnSchedule, headers(("ETag" = String))),
-        (status = 412, description = "`precondition-failed`: it has changed since it was read",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 412, description = "`precondition-failed`: it has changed since it was read"),
     )
 )]
 pub async fn replace(
     State(app): State<App>,
     authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     conditions: Conditions,
     Path((cinema, id)): Path<(CinemaId, ReturnScheduleId)>,
     Json(settings): Json<ReturnSettings>,
@@ -215,7 +201,7 @@ pub async fn replace(
         if before.settings == settings && !before.is_paused {
             return Ok((Change::default(), before));
         }
-        let line = line(&app, (&authorized, &origin), "return_schedule.update", (cinema, id))?;
+        let line = audit_line(&app, cinema, &caller, "return_schedule.update", id)?;
         let line = line.before(before.settings.for_audit(cinema)).after(settings.for_audit(cinema));
         if before.settings.recipients != settings.recipients {
             before.redirected_by = creators::to_store(&app, &authorized);
@@ -246,13 +232,13 @@ pub async fn replace(
 pub async fn delete(
     State(app): State<App>,
     authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path((cinema, id)): Path<(CinemaId, ReturnScheduleId)>,
 ) -> Result<StatusCode, Problem> {
     cinema_for(&app, &authorized, cinema).await?;
     let decide = || async {
         let before = find(&app, cinema, id).await?;
-        let line = line(&app, (&authorized, &origin), "return_schedule.delete", (cinema, id))?;
+        let line = audit_line(&app, cinema, &caller, "return_schedule.delete", id)?;
         let change = Change::default().delete::<ScheduleRecord>(id.to_string());
         Ok((change.audit(line.before(before.settings.for_audit(cinema))), StatusCode::NO_CONTENT))
     };
@@ -277,11 +263,9 @@ pub struct SentReturn {
     request_body = ReturnDays,
     responses(
         (status = 200, description = "The mails are on their way", body = SentReturn),
-        (status = 409, description = "`wrong-state`: the platform sends no mail",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 429, description = "`too-many-messages`", body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 503, description = "`global-unavailable`, `report-rebuilding`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`wrong-state`: the platform sends no mail"),
+        (status = 429, description = "`too-many-messages`"),
+        (status = 503, description = "`global-unavailable`, `report-rebuilding`"),
     )
 )]
 pub async fn send(

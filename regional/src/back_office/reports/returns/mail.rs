@@ -5,7 +5,6 @@ use std::time::Duration;
 use common::proto::notices::notices_client::NoticesClient;
 use common::proto::notices::{Refusal, ReturnFilm, ReturnRecipient, ReturnRequest};
 use common::{Money, Problem};
-use http::StatusCode;
 use uuid::Uuid;
 
 use super::schedule::{ReturnDays, ReturnFormat, ScheduleRecord};
@@ -16,6 +15,7 @@ use crate::back_office::reports::scope::ReportedCinema;
 use crate::back_office::reports::{catch_up, daily};
 use crate::runtime::app::App;
 use crate::runtime::commands::digest;
+use crate::runtime::global;
 
 const PATIENCE: Duration = Duration::from_secs(8);
 /// A call of `global` carries at most 4 MiB.
@@ -107,24 +107,18 @@ pub async fn send(app: &App, request: ReturnRequest) -> Result<bool, Problem> {
     if !app.config.notices {
         return Ok(false);
     }
-    let unavailable = |fault: &str| {
-        tracing::warn!(fault, "cannot hand a distributor's return to global");
-        Problem::unavailable("global-unavailable", "mails cannot be requested at the moment", 2)
+    let unavailable = |status: tonic::Status| {
+        tracing::warn!(fault = status.message(), "cannot hand a distributor's return to global");
+        global::unavailable("mails cannot be requested at the moment")
     };
     let mut client = NoticesClient::new(app.global_channel());
-    let reply = match tokio::time::timeout(PATIENCE, client.send_return(request)).await {
-        Ok(Ok(reply)) => reply.into_inner(),
-        Ok(Err(status)) => return Err(unavailable(status.message())),
-        Err(_) => return Err(unavailable("no response in time")),
-    };
+    let reply = global::within(PATIENCE, client.send_return(request)).await.map_err(unavailable)?;
     match reply.refusal() {
         Refusal::Unspecified => Ok(true),
         Refusal::NoMail => Ok(false),
         Refusal::TooManyMessages => {
             let detail = "too many mails were requested; wait before you request another";
-            let mut problem = Problem::new(StatusCode::TOO_MANY_REQUESTS, "too-many-messages", detail);
-            problem.retry_after_secs = Some(reply.retry_after_secs);
-            Err(problem)
+            Err(Problem::too_many("too-many-messages", detail, reply.retry_after_secs))
         }
         other => Err(Problem::internal(format!("global has refused a return: {other:?}"))),
     }

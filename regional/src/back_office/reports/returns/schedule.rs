@@ -1,12 +1,13 @@
 //! A schedule, its days, and its record in the cinema's journal.
 
-use common::{CinemaId, FieldError, Problem, ReturnScheduleId, UserId, email, text};
+use common::{CinemaId, Problem, ReturnScheduleId, UserId, email, text};
 use jiff::civil::Date;
 use jiff::{SignedDuration, Timestamp, ToSpan};
 use serde::{Deserialize, Serialize};
 use tokio_postgres::types::Json;
 use utoipa::ToSchema;
 
+use crate::catalogue::cinemas::model::fault;
 use crate::catalogue::shows::view::business_day_begins;
 use crate::runtime::app::App;
 use crate::runtime::outage::db_failed;
@@ -50,9 +51,7 @@ impl ReturnSettings {
     /// The form in which they are stored, or 422.
     pub fn checked(mut self) -> Result<Self, Problem> {
         let mut errors = Vec::new();
-        let mut refuse = |field: &str, message: &str| {
-            errors.push(FieldError { field: field.into(), message: message.into() });
-        };
+        let mut refuse = |field: &str, message: &str| errors.push(fault(field, message));
         self.distributor = text::clean(&self.distributor);
         if !text::is_within(&self.distributor, MAX_NAME_CHARS) || text::has_control(&self.distributor) {
             refuse("distributor", "must be one line of 1 to 200 characters");
@@ -154,7 +153,7 @@ impl ScheduleRecord {
 /// A cinema's schedules as the local tables have them, the oldest first.
 pub async fn of_cinema(app: &App, cinema: CinemaId) -> Result<Vec<ScheduleRecord>, Problem> {
     let select = "SELECT schedule FROM return_schedules WHERE cinema_id = $1 ORDER BY id";
-    let rows = app.db().await?.query(select, &[&cinema.0]).await.map_err(db_failed)?;
+    let rows = app.query(select, &[&cinema.0]).await?;
     rows.iter().map(|row| Ok(row.try_get::<_, Json<ScheduleRecord>>(0).map_err(db_failed)?.0)).collect()
 }
 
@@ -168,6 +167,7 @@ pub async fn find(
 
 impl Record for ScheduleRecord {
     const KIND: &'static str = "return_schedule";
+    const TABLE: &'static str = "return_schedules";
 
     fn key(&self, _: &Owner) -> String {
         self.id.to_string()
@@ -176,25 +176,12 @@ impl Record for ScheduleRecord {
     async fn write(&self, tables: &Tables<'_>) -> anyhow::Result<()> {
         let upsert = "INSERT INTO return_schedules (id, cinema_id, schedule) VALUES ($1, $2, $3)
                       ON CONFLICT (id) DO UPDATE SET schedule = excluded.schedule";
-        tables.db.execute(upsert, &[&self.id.0, &tables.owner.cinema()?.0, &Json(self)]).await?;
-        Ok(())
+        tables.execute(upsert, &[&self.id.0, &tables.owner.cinema()?.0, &Json(self)]).await
     }
 
     async fn delete(tables: &Tables<'_>, key: &str) -> anyhow::Result<()> {
         let id: ReturnScheduleId = key.parse()?;
-        tables.db.execute("DELETE FROM return_schedules WHERE id = $1", &[&id.0]).await?;
-        Ok(())
-    }
-
-    async fn clear(tables: &Tables<'_>) -> anyhow::Result<()> {
-        let delete = "DELETE FROM return_schedules WHERE cinema_id = $1";
-        tables.db.execute(delete, &[&tables.owner.cinema()?.0]).await?;
-        Ok(())
-    }
-
-    /// No schedule is older than the journals.
-    async fn existing(_: &App, _: &Owner) -> anyhow::Result<Vec<Self>> {
-        Ok(Vec::new())
+        tables.execute("DELETE FROM return_schedules WHERE id = $1", &[&id.0]).await
     }
 }
 

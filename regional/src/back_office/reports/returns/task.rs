@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use common::tasks::Task;
-use common::{CinemaId, Problem, RegionName, ReturnScheduleId, clock};
+use common::{Problem, RegionName, ReturnScheduleId, clock};
 use jiff::{SignedDuration, Timestamp};
 use tokio_postgres::types::Json;
 
@@ -38,8 +38,7 @@ pub fn start(app: &App) {
 pub async fn pass(app: &App, now: Timestamp) -> anyhow::Result<()> {
     let (rows, mut failure) = (app.pool.get().await?.query(ALL, &[]).await?, None);
     for row in rows {
-        let cinema =
-            ReportedCinema { id: CinemaId(row.get("id")), name: row.get("name"), zone: row.get("time_zone") };
+        let cinema = ReportedCinema::stored(&row);
         let Json(listed): Json<ScheduleRecord> = row.try_get("schedule")?;
         let is_removed = records::home_of(app, cinema.id.home_tag(), "cinema").is_err();
         if is_removed || app.stop.is_cancelled() || !is_due(app.region(), &cinema, &listed, now) {
@@ -95,6 +94,8 @@ async fn send_next(
 
 #[cfg(test)]
 mod tests {
+    use common::CinemaId;
+
     use super::*;
 
     #[test]

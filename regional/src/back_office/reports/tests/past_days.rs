@@ -2,7 +2,7 @@
 
 use common::UserId;
 use domain::testing::{Stage, facts};
-use domain::{Command, Created, Dispute, DisputeStatus, Outcome};
+use domain::{Created, Dispute, DisputeStatus, Outcome, SalesCommand};
 use engine::journal::chain;
 use replication::Ballot;
 use serde_json::{Value, json};
@@ -21,14 +21,14 @@ VALUES ($1, 1, 1, 1, 1, 1, 1, $2, $2, $3)
 
 /// Does not notify the projector.
 async fn store(books: &Books, stage: &Stage) {
-    let (client, show) = (books.office.region.app.db().await.unwrap(), stage.show.id());
+    let (client, show) = (books.office.region.app.db().await.unwrap(), stage.state.id());
     let (ballot, mut hash) = (Ballot { epoch: 1, session: 1, attempt: 1 }, Vec::new());
     for (seq, groups) in (1_i64..).zip(&stage.journal) {
         let events = domain::encode(groups);
-        hash = chain(&hash, show, seq.unsigned_abs(), ballot, 1, &events);
+        hash = chain(&hash, show.into(), seq.unsigned_abs(), ballot, 1, &events);
         client.execute(ENTRY, &[&show.0, &seq, &groups[0].at, &hash, &events]).await.unwrap();
     }
-    client.execute(HEAD, &[&show.0, &stage.show.seq.cast_signed(), &hash]).await.unwrap();
+    client.execute(HEAD, &[&show.0, &stage.state.head.seq.cast_signed(), &hash]).await.unwrap();
 }
 
 /// The figures of all reports of a day in March 2100.
@@ -61,7 +61,7 @@ async fn a_past_day_never_changes() {
     stage.now = berlin("02T05:59:58");
     stage.cancel(single, None, true).unwrap();
     store(&books, &stage).await;
-    app.projection_queue.rewrite(vec![stage.show.id()]).await;
+    app.projection_queue.rewrite(vec![stage.state.id().into()]).await;
     let first = json!([
         [[3, 5000, 1000, 4000]],
         [[5000, 1000, 0, 4000]],
@@ -72,8 +72,8 @@ async fn a_past_day_never_changes() {
     assert_eq!(day(&books, 1).await, first);
 
     stage.now = berlin("02T06:00:00");
-    let refund = stage.show.refunds.keys().next().unwrap();
-    stage.execute(Command::SettleRefund { refund, failed: Some("card_closed".into()) });
+    let refund = stage.state.sales.refunds.keys().next().unwrap();
+    stage.execute(SalesCommand::SettleRefund { refund, failed: Some("card_closed".into()) });
     stage.now = berlin("02T12:00");
     stage.cancel(pair, None, true).unwrap();
     stage.now = berlin("03T12:00");
@@ -94,6 +94,6 @@ async fn a_past_day_never_changes() {
 
     // A region that has lost its rows gets the same ones from the journal.
     app.db().await.unwrap().batch_execute("TRUNCATE movements, projected").await.unwrap();
-    app.projection_queue.add(books.office.show);
+    app.projection_queue.add(books.office.show.into());
     assert_eq!(days().await, expected);
 }

@@ -1,7 +1,8 @@
 //! The reports for accountants, in one region with a real Postgres.
 
-use common::{CinemaId, Money, ShowId, clock};
-use domain::refund_steps::Refunded;
+use common::{CinemaId, JournalId, Money, clock};
+use domain::JournalState;
+use domain::work::Refunded;
 use engine::testing::wait_until;
 use jiff::ToSpan;
 use jiff::civil::Date;
@@ -46,12 +47,14 @@ impl Books {
         self.show_projected(self.office.show).await;
     }
 
-    pub async fn show_projected(&self, show: ShowId) {
+    pub async fn show_projected(&self, journal: impl Into<JournalId>) {
+        let journal: JournalId = journal.into();
         let app = &self.office.region.app;
-        let seq = i64::try_from(app.engine.leaders.get(show).await.unwrap().read(|show| show.seq)).unwrap();
+        let seq = i64::try_from(app.engine.leaders.journal(journal).await.unwrap().read(JournalState::seq))
+            .unwrap();
         wait_until("the read models", || async move {
             let select = "SELECT FROM projected WHERE show_id = $1 AND seq >= $2";
-            app.db().await.unwrap().query_opt(select, &[&show.0, &seq]).await.unwrap().is_some()
+            app.db().await.unwrap().query_opt(select, &[&journal.0, &seq]).await.unwrap().is_some()
         })
         .await;
     }

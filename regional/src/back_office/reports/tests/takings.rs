@@ -1,6 +1,6 @@
 //! The report of takings, in one region with a real Postgres.
 
-use domain::refund_steps::Refunded;
+use domain::work::Refunded;
 use serde_json::{Value, json};
 
 use crate::back_office::reports::tests::routes::Books;

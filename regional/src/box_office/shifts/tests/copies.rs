@@ -19,7 +19,7 @@ async fn run(app: &App, statements: &str) {
 
 /// Makes the tables look as if the last entry of the cinema's journal, which opened this shift, had not arrived.
 async fn forget(books: &Books, shift: &Answer) {
-    let (id, journal) = (shift.id().parse::<ShiftId>().unwrap().0, books.cinema.journal().0);
+    let (id, journal) = (shift.id().parse::<ShiftId>().unwrap().0, books.cinema.records().0);
     let statements = format!(
         "DELETE FROM shifts WHERE id = '{id}';
          UPDATE record_journals SET revision = revision - 1 WHERE id = '{journal}';
@@ -52,7 +52,7 @@ async fn earlier_shifts_are_adopted_unchanged_and_return_from_the_journal() {
     assert_eq!(open(&books, &ann, 700).await.id(), open_id.to_string());
     assert_eq!(tables().await, before);
     run(app, "DELETE FROM shifts; DELETE FROM tills").await;
-    journals::rewrite(app, books.cinema.journal()).await.unwrap();
+    journals::rewrite(app, books.cinema.records()).await.unwrap();
     assert_eq!(tables().await, before);
     let closed = ann.send("POST", &format!("/v1/shifts/{open_id}/close"), "1", json!({ "counted": 0 })).await;
     assert_eq!(closed.body["difference"]["amount"], -700, "{}", closed.body);
@@ -70,7 +70,7 @@ async fn a_shift_that_was_just_opened_elsewhere_counts_and_without_a_leader_none
     assert_eq!(close(&ann, &shift, 1500).await.body["expected"]["amount"], 1500);
 
     assert_eq!(sell(&ann, "A2").await.code(), "no-open-shift");
-    owned_by(&app.engine, books.cinema.journal(), "us", 2);
+    owned_by(&app.engine, books.cinema.records(), "us", 2);
     assert_eq!(sell(&ann, "A2").await.status, 201);
     run(app, "UPDATE tills SET cash = 'off'").await;
     assert_eq!(sell(&ann, "A3").await.code(), "cash-not-accepted");
@@ -101,7 +101,7 @@ async fn a_replica_enforces_the_setting_closes_shifts_and_marks_its_reports() {
                        "currency": "EUR", "version": 1});
     let records = [("cinema", cinema.to_string(), facts), ("complete", "journal".into(), json!(true))];
     let records = records.map(|(kind, key, value)| Stored { kind: kind.into(), key, value });
-    journals::store(&test.app, cinema.journal(), 0, records.into(), Vec::new()).await.unwrap();
+    journals::store(&test.app, cinema.records(), 0, records.into(), Vec::new()).await.unwrap();
     let send = async |role: &str, method: &str, path: String, body: Option<Value>| {
         let (token, key) = (format!("Bearer {}", test.token(account, role, "us")), UserId::new().to_string());
         test.send(method, &path, &[("authorization", &token), ("idempotency-key", &key)], body).await

@@ -94,8 +94,16 @@ async fn a_shift_shows_its_rounding_and_the_used_tickets_that_were_canceled() {
 
     let ticket = ann.get(&order).await.body["tickets"][0]["id"].as_str().unwrap().parse().unwrap();
     let scan =
-        domain::Command::CheckIn(domain::CheckIn { ticket, nonce: "n".into(), at: None, force: false });
-    crate::sales::payments::saga::execute(&books.office.region.app, books.office.show, scan).await.unwrap();
+        domain::ShowCommand::CheckIn(domain::CheckIn { ticket, nonce: "n".into(), at: None, force: false });
+    books
+        .office
+        .region
+        .app
+        .engine
+        .leaders
+        .execute(books.office.show, domain::CommandRequest::new(scan))
+        .await
+        .unwrap();
     for path in [format!("{order}/cancel?dry_run=true"), format!("{order}/cancel")] {
         assert_eq!(post(&ann, &path, json!({})).await.body["quote"]["refund"]["amount"], 1690, "{path}");
     }

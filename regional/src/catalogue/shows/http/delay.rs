@@ -4,17 +4,14 @@ use axum::extract::State;
 use axum::response::Response;
 use common::authz::Authorized;
 use common::http::{Json, Path};
-use common::problem::ProblemDetails;
 use common::{Problem, ShowId};
-use domain::{Command, MAX_DELAY_MIN};
+use domain::{MAX_DELAY_MIN, ShowCommand};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::catalogue::shows::view::ShowView;
 use crate::runtime::app::App;
-use crate::runtime::commands::{
-    CallerContext, CommandOutcome, ErrorResponse, RequestOrigin, send_command, with_show_headers,
-};
+use crate::runtime::commands::{CallerContext, ErrorResponse, send_to_show, with_show_headers};
 
 #[derive(Debug, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -34,14 +31,13 @@ pub struct ShowDelay {
     params(("id" = ShowId, Path)), request_body = ShowDelay,
     responses(
         (status = 200, description = "The show", body = ShowView),
-        (status = 409, description = "`wrong-state`, `upgrade-not-finished`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`wrong-state`, `upgrade-not-finished`"),
     )
 )]
 pub async fn put(
     State(app): State<App>,
     authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(id): Path<ShowId>,
     Json(body): Json<ShowDelay>,
 ) -> Result<Response, ErrorResponse> {
@@ -53,8 +49,8 @@ pub async fn put(
     if visibility == domain::Visibility::Draft && !authorized.may_here("show", "write") {
         return Err(Problem::not_found("show").into());
     }
-    let command = Command::Delay { minutes: body.minutes };
-    let request = CallerContext::new(&authorized, origin, true).request(command, None, "", &body)?;
-    let CommandOutcome { handle, .. } = send_command(&app, id, request).await?;
+    let command = ShowCommand::Delay { minutes: body.minutes };
+    let request = caller.unkeyed(command);
+    let handle = send_to_show(&app, id, request).await?.handle;
     Ok(with_show_headers(&handle, Json(handle.read(ShowView::of))))
 }

@@ -2,12 +2,10 @@
 
 use axum::extract::State;
 use axum::response::Response;
-use common::authz::Authorized;
 use common::http::{Conditions, Json, OptionalIdempotencyKey, Path};
-use common::problem::ProblemDetails;
 use common::{Problem, ShowId};
-use domain::{Command, Show, ShowStatus};
-use engine::leaders::ShowHandle;
+use domain::{Show, ShowCommand, ShowStatus};
+use engine::leaders::Handle;
 use http::StatusCode;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -17,10 +15,8 @@ use crate::catalogue::shows::change::{PreparedChange, ShowPatch, validate};
 use crate::catalogue::shows::rebooking::{book_hall, keep_booking};
 use crate::catalogue::shows::view::ShowView;
 use crate::runtime::app::App;
-use crate::runtime::commands::{
-    CallerContext, CommandOutcome, ErrorResponse, RequestOrigin, mark_replayed, send_command,
-    with_show_headers,
-};
+use crate::runtime::commands::{CallerContext, ErrorResponse, send_to_show, with_show_headers};
+use crate::runtime::sagas;
 
 const MAX_SEATS: usize = 5_000;
 
@@ -54,7 +50,7 @@ pub struct Block {
     reason: String,
 }
 
-fn blocks(handle: &ShowHandle) -> Response {
+fn blocks(handle: &Handle<Show>) -> Response {
     let blocks = handle.read(|show| {
         let block = |(seat, reason): (&u32, &String)| Block {
             seat: show.plan.place(*seat).name.to_owned(),
@@ -80,10 +76,6 @@ pub(crate) fn reason(text: &str) -> Result<String, Problem> {
     Ok(common::text::clean(text))
 }
 
-fn caller(authorized: &Authorized, origin: RequestOrigin) -> CallerContext {
-    CallerContext::new(authorized, origin, true)
-}
-
 /// Take seats off sale
 ///
 /// Blocks all given seats or none. Seats that are held or sold cannot be blocked.
@@ -93,14 +85,12 @@ fn caller(authorized: &Authorized, origin: RequestOrigin) -> CallerContext {
     request_body = NewBlock,
     responses(
         (status = 200, description = "All seats that are off sale", body = Blocks),
-        (status = 409, description = "`seats-unavailable` with `seats`, `wrong-state`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`seats-unavailable` with `seats`, `wrong-state`"),
     )
 )]
 pub async fn block(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(id): Path<ShowId>,
     OptionalIdempotencyKey(key): OptionalIdempotencyKey,
     Json(body): Json<NewBlock>,
@@ -108,10 +98,9 @@ pub async fn block(
     let reason = reason(&body.reason)?;
     let seats = checked(body.seats.clone())?;
     let operation = format!("POST /v1/shows/{id}/blocks");
-    let command = Command::Block { seats, reason };
-    let request = caller(&authorized, origin).request(command, key.as_deref(), &operation, &body);
-    let CommandOutcome { handle, .. } = send_command(&app, id, request?).await?;
-    Ok(blocks(&handle))
+    let command = ShowCommand::Block { seats, reason };
+    let request = caller.request(command, key.as_deref(), &operation, &body);
+    Ok(blocks(&send_to_show(&app, id, request?).await?.handle))
 }
 
 /// Put seats on sale again
@@ -122,15 +111,13 @@ pub async fn block(
 )]
 pub async fn unblock(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(id): Path<ShowId>,
     Json(body): Json<LiftedBlock>,
 ) -> Result<Response, ErrorResponse> {
     let seats = checked(body.seats.clone())?;
-    let request = caller(&authorized, origin).request(Command::Unblock { seats }, None, "", &body);
-    let CommandOutcome { handle, .. } = send_command(&app, id, request?).await?;
-    Ok(blocks(&handle))
+    let request = caller.unkeyed(ShowCommand::Unblock { seats });
+    Ok(blocks(&send_to_show(&app, id, request).await?.handle))
 }
 
 /// A change without `if_revision` is prepared again if another one overtakes it.
@@ -146,16 +133,13 @@ const CHANGE_ATTEMPTS: u8 = 5;
     request_body = ShowPatch,
     responses(
         (status = 200, description = "The show", body = ShowView),
-        (status = 409, description = "`hall-busy`, `show-changed`, `wrong-state`, `upgrade-not-finished`",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 412, description = "`precondition-failed`: the show has changed since the copy with this `ETag`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`hall-busy`, `show-changed`, `wrong-state`, `upgrade-not-finished`"),
+        (status = 412, description = "`precondition-failed`: the show has changed since the copy with this `ETag`"),
     )
 )]
 pub async fn change(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     conditions: Conditions,
     Path(id): Path<ShowId>,
     Json(body): Json<ShowPatch>,
@@ -165,13 +149,12 @@ pub async fn change(
     let outcome = loop {
         let show = handle.read(Show::clone);
         let PreparedChange { command, before, after } = validate(&app, &show, &body).await?;
-        conditions.require_version(i64::try_from(show.seq).unwrap_or(i64::MAX))?;
-        let request =
-            caller(&authorized, origin.clone()).request(Command::ChangeShow(command), None, "", &body)?;
+        conditions.require_version(i64::try_from(show.head.seq).unwrap_or(i64::MAX))?;
+        let request = caller.unkeyed(ShowCommand::ChangeShow(command));
         if !after.is_within(before) {
             book_hall(&app, id, after).await?;
         }
-        let outcome = send_command(&app, id, request).await;
+        let outcome = send_to_show(&app, id, request).await;
         // After an unknown outcome both bookings stay, until the reconciler deletes the wrong one.
         let present = match &outcome {
             Ok(outcome) => Some(&outcome.handle),
@@ -188,7 +171,7 @@ pub async fn change(
             break outcome;
         }
     };
-    let CommandOutcome { handle, .. } = outcome?;
+    let handle = outcome?.handle;
     // The hall may have room now for another show whose film became longer, and another price rule may apply.
     app.corrections_due.wake();
     let view = handle.read(ShowView::of);
@@ -215,27 +198,21 @@ pub struct ShowCancellation {
 )]
 pub async fn cancel(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(id): Path<ShowId>,
     OptionalIdempotencyKey(key): OptionalIdempotencyKey,
     Json(body): Json<ShowCancellation>,
 ) -> Result<Response, ErrorResponse> {
     let reason = reason(&body.reason)?;
     let operation = format!("POST /v1/shows/{id}/cancel");
-    let request = caller(&authorized, origin).request(
-        Command::CancelShow { reason },
-        key.as_deref(),
-        &operation,
-        &body,
-    );
-    let CommandOutcome { handle, repeated, .. } = send_command(&app, id, request?).await?;
+    let request = caller.request(ShowCommand::CancelShow { reason }, key.as_deref(), &operation, &body);
+    let outcome = send_to_show(&app, id, request?).await?;
     // Before the refunds begin, so that the response counts the seats that were sold.
-    let response = with_show_headers(&handle, Json(handle.read(ShowView::of)));
-    app.hooks.show_canceled(&app, id);
+    let response = outcome.respond(Json(outcome.handle.read(ShowView::of)));
+    sagas::cancel_show(&app, id);
     if id.is_home(app.region()) {
         // In another region's place the response must not wait for it. Its reconciler frees the hall then.
         keep_booking(&app, id, None).await;
     }
-    Ok(if repeated { mark_replayed(response) } else { response })
+    Ok(response)
 }

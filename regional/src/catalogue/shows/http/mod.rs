@@ -5,13 +5,11 @@ pub(super) mod events;
 pub(super) mod manage;
 pub(super) mod staff;
 
-use axum::RequestExt;
 use axum::body::Body;
-use axum::extract::{RawPathParams, Request, State};
+use axum::extract::State;
 use axum::response::Response;
 use common::authz::Authorized;
 use common::http::{Conditions, Edge, FastPath, Json, Page, Path, Query};
-use common::problem::ProblemDetails;
 use common::{Problem, ShowId};
 use domain::{SeatType, Show, Visibility, best_seats};
 use engine::seat_map::wire::SeatMapAnswer;
@@ -23,18 +21,10 @@ use super::create::{NewShow, create};
 use super::search::ShowSearch;
 use super::view::{ShowView, Suggestion};
 use crate::runtime::app::App;
-use crate::runtime::commands::{RequestOrigin, requires_owner, with_copy_headers, with_show_headers};
+use crate::runtime::commands::{CallerContext, requires_owner, with_copy_headers, with_show_headers};
 use crate::runtime::stand_in::ServedRegion;
 
 pub(super) const SEATS: &str = "/v1/shows/{id}/seats";
-
-/// A layer for the routes of shows: other journals have the id of a show, but are none.
-pub(super) async fn hide_books(mut request: Request) -> Result<Request, Problem> {
-    // Decoded, as the handlers read them. They also reject what cannot be decoded.
-    let Ok(parameters) = request.extract_parts::<RawPathParams>().await else { return Ok(request) };
-    let id = parameters.iter().find_map(|(_, value)| common::show_in(value));
-    if id.is_some_and(|id| !id.is_show()) { Err(Problem::not_found("show")) } else { Ok(request) }
-}
 
 /// List shows
 ///
@@ -70,14 +60,13 @@ pub(super) async fn list(
     responses(
         (status = 201, description = "The show", body = ShowView,
          headers(("Location" = String, description = "The path of the show"))),
-        (status = 409, description = "`hall-busy`: the show overlaps another one in this hall; `upgrade-not-finished`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`hall-busy`: the show overlaps another one in this hall; `upgrade-not-finished`"),
     )
 )]
 pub(super) async fn post(
     State(app): State<App>,
     authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Json(new): Json<NewShow>,
 ) -> Result<Response, Problem> {
     if !new.hall_id.is_home(app.region()) {
@@ -92,7 +81,7 @@ pub(super) async fn post(
         Some(cinema) => crate::catalogue::rights::require_for(&app, &authorized, cinema).await?,
         None => authorized.require_in(Some(app.region()))?,
     }
-    let handle = create(&app, authorized.actor()?.user(), origin, new).await?;
+    let handle = create(&app, &caller, new).await?;
     let view = handle.read(ShowView::of);
     let location = format!("/v1/shows/{}", view.id);
     let location = HeaderValue::from_str(&location).map_err(Problem::internal)?;
@@ -128,7 +117,7 @@ pub(super) async fn read(
     let answer = |show: &Show| {
         let facts = &show.plan.facts;
         draft_of = (facts.details.visibility == Visibility::Draft).then_some(facts.cinema);
-        conditions.answer(i64::try_from(show.seq).unwrap_or(i64::MAX), &ShowView::of(show))
+        conditions.answer(i64::try_from(show.head.seq).unwrap_or(i64::MAX), &ShowView::of(show))
     };
     let response = answer_from_state(&app, id, requires_owner(&headers), answer).await?;
     let Some(cinema) = draft_of else { return Ok(response) };
@@ -233,7 +222,7 @@ pub fn rendered_maps(app: &App, edge: &Edge) -> FastPath {
         if headers.contains_key(header::CACHE_CONTROL) {
             return None;
         }
-        let seat_map = app.engine.leaders.seat_map(show.parse().ok().filter(|id: &ShowId| id.is_show())?)?;
+        let seat_map = app.engine.leaders.seat_map(show.parse().ok()?)?;
         seat_map.cached_response(form, ContentCoding::accepted(headers), &Conditions::of(headers))
     })
 }
@@ -261,8 +250,7 @@ pub(super) struct BestSearch {
     params(("id" = ShowId, Path), BestSearch),
     responses(
         (status = 200, description = "Free seats, side by side if possible", body = Suggestion),
-        (status = 409, description = "`seats-unavailable`: fewer than `count` seats are free",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`seats-unavailable`: fewer than `count` seats are free"),
     )
 )]
 pub(super) async fn best(

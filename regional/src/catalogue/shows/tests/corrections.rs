@@ -2,7 +2,7 @@
 
 use common::catalogue::Movie;
 use common::{CinemaId, HallId, MovieId, ReservationId, ShowId, UserId};
-use domain::{Command, CommandRequest, Event, Method, StartPayment};
+use domain::{CommandRequest, Event, Method, SalesCommand, StartPayment};
 use engine::testing::{new_show, owned_by, reserve_seat};
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
@@ -69,12 +69,12 @@ impl House {
     async fn sell(&self, show: ShowId) {
         let leaders = &self.test.app.engine.leaders;
         let (handle, _) = leaders.execute(show, reserve_seat(show, "A3", None)).await.unwrap();
-        let reservation: ReservationId = handle.read(|show| show.reservations.keys().next().unwrap());
+        let reservation: ReservationId = handle.read(|show| show.sales.reservations.keys().next().unwrap());
         let id = common::PaymentId::new(show, common::clock::now(), 7);
         let pay = StartPayment { id, reservation, method: Method::Cash, token: None, limit: None, chance: 8 };
-        let command = Command::StartPayment(pay);
-        let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
-        leaders.execute(show, request).await.unwrap();
+        let command = SalesCommand::StartPayment(pay);
+        let request = CommandRequest::new(command);
+        leaders.execute(reservation.journal(), request).await.unwrap();
     }
 
     /// Corrects all shows, and waits until the read models follow.

@@ -11,11 +11,11 @@ pub(super) mod store;
 use std::net::IpAddr;
 
 use common::{ShowId, UserId};
-use domain::{Command, CommandRequest};
+use domain::{CommandRequest, Show, ShowCommand};
 
 pub(crate) use self::person::Person;
 use crate::runtime::app::App;
-use crate::runtime::commands::{CommandOutcome, ErrorResponse, send_command};
+use crate::runtime::commands::{CommandOutcome, ErrorResponse, require_show, send_to_show};
 use crate::runtime::origin::subscriber;
 
 /// Bounds one entry of the journal.
@@ -27,9 +27,9 @@ pub(crate) async fn send(
     show: ShowId,
     (customer, person): (UserId, Person),
     from: Option<IpAddr>,
-    request: CommandRequest,
-) -> Result<CommandOutcome, ErrorResponse> {
-    let handle = app.show_handle(show, "show").await?;
+    request: CommandRequest<ShowCommand>,
+) -> Result<CommandOutcome<Show>, ErrorResponse> {
+    let handle = require_show(app, show.into()).await?;
     let cinema = handle.read(|show| show.plan.facts.cinema);
     let new = store::NewKeeper {
         id: common::clock::uuid_v7(),
@@ -46,9 +46,9 @@ pub(crate) async fn send(
         known.accounts.iter().copied().filter(is_here).collect()
     });
     link(app, show, customer, others).await?;
-    let outcome = send_command(app, show, request).await;
+    let outcome = send_to_show(app, show, request).await;
     let result =
-        outcome.as_ref().map(|done| done.handle.read(|show| show.seq)).map_err(ErrorResponse::status);
+        outcome.as_ref().map(|done| done.handle.read(|show| show.head.seq)).map_err(ErrorResponse::status);
     let recorded = match result {
         Ok(seq) => store::settle(app, &new, seq).await,
         Err(status) if status.is_client_error() => store::withdraw(app, &new).await,
@@ -72,7 +72,7 @@ pub(crate) async fn link_guests(
     if guests.is_empty() {
         return Ok(());
     }
-    let handle = app.engine.leaders.get(show).await?;
+    let handle = require_show(app, show.into()).await?;
     let others = handle.read(|state| guests.iter().copied().filter(|guest| state.knows(*guest)).collect());
     link(app, show, account, others).await
 }
@@ -86,8 +86,8 @@ async fn link(
     others.retain(|other| *other != account);
     others.truncate(MAX_LINKED);
     if !others.is_empty() && app.view.version() >= domain::versions::PERSONS {
-        let command = Command::LinkAccounts { account, others };
-        let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
+        let command = ShowCommand::LinkAccounts { account, others };
+        let request = CommandRequest::new(command);
         app.engine.leaders.execute(show, request).await?;
     }
     Ok(())

@@ -6,6 +6,7 @@ use common::{Problem, UserId, search_terms};
 use http::StatusCode;
 
 use crate::runtime::app::App;
+use crate::runtime::global;
 use crate::sales::reservations::customers;
 
 /// Of a person's accounts, the newest this many are looked at.
@@ -21,13 +22,7 @@ impl Person {
     /// Asks `global`, because customers often confirm their address after their token was issued. Accounts that only
     /// state the address do not count: a stranger could use up its owner's limits.
     pub async fn confirmed(app: &App, user: UserId) -> Result<Self, Problem> {
-        let unavailable = || {
-            Problem::unavailable(
-                "global-unavailable",
-                "your email address cannot be checked at the moment",
-                2,
-            )
-        };
+        let unavailable = || global::unavailable("your email address cannot be checked at the moment");
         let own = customers::accounts(app, &[user]).await.ok_or_else(unavailable)?.customers.pop();
         let own = own.filter(|own| own.email_verified).ok_or_else(|| {
             Problem::new(StatusCode::FORBIDDEN, "email-not-confirmed", "confirm your email address first")

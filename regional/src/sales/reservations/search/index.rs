@@ -44,7 +44,7 @@ pub async fn pass(app: &App) -> anyhow::Result<()> {
 
 /// Returns whether there may be more to do.
 async fn batch(app: &App, earliest: Month) -> anyhow::Result<bool> {
-    let mut client = app.pool().get().await?;
+    let mut client = app.pool.get().await?;
     let transaction = client.transaction().await?;
     // What a crash loses is computed again.
     transaction.batch_execute("SET LOCAL synchronous_commit = off").await?;
@@ -59,7 +59,7 @@ async fn batch(app: &App, earliest: Month) -> anyhow::Result<bool> {
     for row in &rows {
         let reservation = Candidate::of(row)?;
         let (of_row, month) = app.contacts.search_digests(&reservation.sealed());
-        shows.push(reservation.id.show().0);
+        shows.push(reservation.id.journal().0);
         own.push(reservation.id.own().to_vec());
         digests.push(of_row.iter().map(i32::to_string).collect::<Vec<_>>().join(" "));
         months.push(month.map(|month| i32::from(month.0)));

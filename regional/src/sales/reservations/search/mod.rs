@@ -131,8 +131,8 @@ async fn views(
     customers: &BTreeMap<UserId, CustomerView>,
 ) -> Result<Vec<ReservationView>, Problem> {
     let (shows, own): (Vec<uuid::Uuid>, Vec<Vec<u8>>) =
-        found.iter().map(|one| (one.id.show().0, one.id.own().to_vec())).unzip();
-    let rows = app.db().await?.query(ROWS, &[&shows, &own]).await.map_err(db_failed)?;
+        found.iter().map(|one| (one.id.journal().0, one.id.own().to_vec())).unzip();
+    let rows = app.query(ROWS, &[&shows, &own]).await?;
     let views = rows.iter().map(|row| list::reservation(row).map(|view| (view.id, view)));
     let mut views = views.collect::<anyhow::Result<BTreeMap<_, _>>>().map_err(db_failed)?;
     let complete = |one: Candidate| {

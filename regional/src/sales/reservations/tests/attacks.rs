@@ -60,7 +60,7 @@ async fn the_audit_log_has_what_staff_do_to_orders_and_money() {
     let own = format!("/v1/reservations/{}/cancel", own.id());
     assert_eq!(customer.send("POST", &own, "7", json!({})).await.status, 200);
 
-    let client = office.region.app.pool().get().await.unwrap();
+    let client = office.region.app.pool.get().await.unwrap();
     let select =
         "SELECT action FROM audit_outbox WHERE actor = $1 AND address = '203.0.113.9' ORDER BY action";
     let actions = async || {

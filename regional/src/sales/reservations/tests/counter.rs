@@ -1,6 +1,6 @@
 //! Reservations that are paid at the counter.
 
-use domain::{ChangeShow, Command, CommandRequest, PayAtCounter, Terms};
+use domain::{ChangeShow, CommandRequest, PayAtCounter, ShowCommand, Terms};
 use serde_json::json;
 use tokio_util::sync::CancellationToken;
 
@@ -24,8 +24,8 @@ async fn customers_need_the_offer_and_a_confirmed_address_and_staff_find_them() 
 
     let pay_at_counter = Some(PayAtCounter { online: true, release_min: 45, quota_percent: 25 });
     let terms = Some(Terms { pay_at_counter, ..Terms::default() }.stored());
-    let command = Command::ChangeShow(ChangeShow { terms, ..ChangeShow::default() });
-    let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
+    let command = ShowCommand::ChangeShow(ChangeShow { terms, ..ChangeShow::default() });
+    let request = CommandRequest::new(command);
     office.region.app.engine.leaders.execute(office.show, request).await.unwrap();
     assert_eq!(keep(&ann, &held).await.code(), "email-not-confirmed");
     assert_eq!(keep(&office.sign_in("customer"), &held).await.status, 404);

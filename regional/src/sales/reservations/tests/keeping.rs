@@ -1,7 +1,7 @@
 //! The limits on unpaid seats for a person, within a show and across a cinema's shows.
 
 use common::{CinemaId, ShowId, UserId};
-use domain::{Command, CommandRequest, PayAtCounter, PlanRow, PlanSeat, SeatType, Terms};
+use domain::{CommandRequest, PayAtCounter, PlanRow, PlanSeat, SeatType, ShowCommand, Terms};
 use futures::future::join_all;
 use serde_json::json;
 use tokio_util::sync::{CancellationToken, DropGuard};
@@ -191,8 +191,8 @@ async fn without_mail_invented_addresses_share_the_limits_of_their_network() {
         let guest = cinema.office.sign_in("customer");
         cinema.global.add_customer(guest.account, "Guest", &format!("{name}@example.org"));
         let reservation = hold(&guest, show, 10).await.rsplit('/').next().unwrap().parse().unwrap();
-        let command = Command::KeepForCounter { reservation, by_staff: false, is_only_way: true };
-        let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
+        let command = ShowCommand::KeepForCounter { reservation, by_staff: false, is_only_way: true };
+        let request = CommandRequest::new(command);
         let who = (guest.account, Person::as_stated(app, guest.account).await);
         keeping::send(app, show, who, network.parse().ok(), request).await.is_ok()
     };

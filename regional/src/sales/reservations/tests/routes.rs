@@ -75,3 +75,30 @@ async fn an_unpaid_reservation_can_be_changed_and_canceled_by_its_customer() {
     let late = ann.pay("6", held.id(), "tok_ok").await;
     assert_eq!((late.status.as_u16(), office.provider.totals()), (409, (0, 0)));
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_business_day_has_no_seats_to_sell_or_admit() {
+    let office = crate::testing::box_office::BoxOffice::open().await;
+    let (app, now, staff) = (&office.region.app, common::clock::now(), office.sign_in("employee"));
+    let cinema = common::CinemaId::new(app.region());
+    let day = cinema.day(now.to_zoned(jiff::tz::TimeZone::UTC).date());
+    let facts = domain::legacy::day_facts(day, app.region().clone(), cinema, "EUR".parse().unwrap(), now);
+    let first = domain::CommandRecord::new(now, vec![domain::Event::Created(Box::new(facts))]);
+    engine::testing::owned_by(&app.engine, day, "eu", 1);
+    app.engine.leaders.create(day, first).await.unwrap();
+
+    for route in ["", "/seats", "/seats/events", "/best-seats?count=1"] {
+        assert_eq!(staff.get(&format!("/v1/shows/{day}{route}")).await.status, 404, "{route}");
+    }
+    let canceled = staff.send("POST", &format!("/v1/shows/{day}/cancel"), "c", json!({"reason": "No"})).await;
+    assert_eq!(canceled.status, 404);
+    assert_eq!(staff.get(&format!("/v1/shows/{day}/door-list")).await.body["items"], json!([]));
+    for (route, body) in [
+        ("reservations", json!({"seats": [{"seat": "A1"}]})),
+        ("reservations", json!({"seats": [{"seat": "A1"}], "contact_name": "Ann"})),
+        ("check-ins", json!({"ticket": "4006381", "nonce": "1"})),
+    ] {
+        let refused = staff.send("POST", &format!("/v1/shows/{day}/{route}"), "k", body).await;
+        assert_eq!(refused.body["reason"], "items-only", "{route}: {}", refused.body);
+    }
+}

@@ -1,11 +1,13 @@
 //! Requests as programs for version 1 send them, and what that version stored for them.
 
 use common::{ReservationId, UserId, clock};
-use domain::{Command, CommandRequest, Contact, Key, PlanRow, PlanSeat, Reserve, SeatSelection, SeatType};
+use domain::{
+    CommandRequest, Contact, Key, PlanRow, PlanSeat, Reserve, SeatSelection, SeatType, ShowCommand,
+};
 use serde_json::{Value, json};
 use tokio_util::sync::CancellationToken;
 
-use crate::runtime::commands::{digest, send_command};
+use crate::runtime::commands::{digest, send_to_show};
 use crate::testing::box_office::{BoxOffice, Caller, named};
 use crate::testing::{Answer, wait_until};
 
@@ -41,7 +43,7 @@ async fn staff_sell_for_cash_without_naming_a_guest() {
     assert_eq!(employee.send("POST", &format!("{path}/cancel"), "4", json!({})).await.status, 200);
     assert_eq!(refund(&employee, paid.id()).await.status, 201);
 
-    let client = office.region.app.pool().get().await.unwrap();
+    let client = office.region.app.pool.get().await.unwrap();
     let select =
         "SELECT action FROM audit_outbox WHERE actor = $1 AND address = '203.0.113.9' ORDER BY action";
     let actions = async || {
@@ -102,7 +104,7 @@ async fn stored(office: &BoxOffice, by: UserId, seat: &str, spelled: &str) -> St
         id: digest(&[by.to_string().as_bytes(), seat.as_bytes()]),
         body: digest(&[format!("POST /v1/shows/{show}/reservations").as_bytes(), body.as_bytes()]),
     };
-    let command = Command::Reserve(Reserve {
+    let command = ShowCommand::Reserve(Reserve {
         id,
         reference: "K7QM2XPD".into(),
         customer: Some(by),
@@ -115,7 +117,7 @@ async fn stored(office: &BoxOffice, by: UserId, seat: &str, spelled: &str) -> St
         or_for_guest: None,
     });
     let request = CommandRequest { command, by: Some(by), key: Some(key), trace: None, from: None };
-    assert!(send_command(app, show, request).await.is_ok());
+    assert!(send_to_show(app, show, request).await.is_ok());
     id.to_string()
 }
 

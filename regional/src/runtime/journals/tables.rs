@@ -1,48 +1,45 @@
 //! Writes records to the tables of their kinds, for the projector and for the direct path.
 
-use anyhow::{Context, bail};
-use common::{JournalKind, Problem, ShowId};
+use anyhow::Context;
+use common::{Problem, RecordsId};
 use deadpool_postgres::{GenericClient, Transaction};
 use domain::records::Record as Stored;
 use serde_json::Value;
 use tokio_postgres::error::SqlState;
 
-use super::{Owner, Tables};
 use crate::runtime::app::App;
 use crate::runtime::outage::db_failed;
-use crate::runtime::record_kinds::Kinds;
+use crate::runtime::record_kinds::{Kinds, Owner, Tables};
 
 const COMPLETE: &str = "complete";
 
 /// The record after which a journal has all data of its owner.
-pub(super) fn completion() -> Stored {
+pub fn completion() -> Stored {
     Stored { kind: COMPLETE.into(), key: "journal".into(), value: Value::Bool(true) }
 }
 
-pub(super) async fn is_complete(
+pub async fn is_complete(
     client: &impl GenericClient,
-    journal: ShowId,
+    journal: RecordsId,
 ) -> Result<bool, tokio_postgres::Error> {
     let select = client.prepare_cached("SELECT FROM complete_journals WHERE journal = $1").await?;
     Ok(client.query_opt(&select, &[&journal.0]).await?.is_some())
 }
 
-fn owner_of(app: &App, journal: ShowId) -> anyhow::Result<Owner> {
-    match journal.kind() {
-        JournalKind::Cinema(cinema) => Ok(Owner::Cinema(cinema)),
-        JournalKind::Posters => {
-            let region = app.regions().into_iter().find(|region| journal.is_home(region));
-            region.map(Owner::Region).with_context(|| format!("the region of {journal} is not known yet"))
-        }
-        JournalKind::Show | JournalKind::Day(_) | JournalKind::Book(_) => bail!("{journal} has no records"),
+fn owner_of(app: &App, journal: RecordsId) -> anyhow::Result<Owner> {
+    if let Some(cinema) = journal.cinema() {
+        return Ok(Owner::Cinema(cinema));
     }
+    app.home_region(journal)
+        .map(Owner::Region)
+        .with_context(|| format!("the region of {journal} is not known yet"))
 }
 
 /// Writes the records of one store, in their order.
 pub async fn write(
     app: &App,
     db: &Transaction<'_>,
-    journal: ShowId,
+    journal: RecordsId,
     records: &[Stored],
 ) -> anyhow::Result<()> {
     let owner = owner_of(app, journal)?;
@@ -62,7 +59,7 @@ pub async fn write(
 }
 
 /// Deletes the rows that the journal's records have written, before they are written again.
-pub async fn clear(app: &App, db: &Transaction<'_>, journal: ShowId) -> anyhow::Result<()> {
+pub async fn clear(app: &App, db: &Transaction<'_>, journal: RecordsId) -> anyhow::Result<()> {
     let owner = owner_of(app, journal)?;
     let tables = Tables { db, owner: &owner, is_home: owner.is_home(app.region()) };
     let was_complete =
@@ -77,14 +74,14 @@ pub async fn clear(app: &App, db: &Transaction<'_>, journal: ShowId) -> anyhow::
 }
 
 /// Called after records were committed to the tables.
-pub fn written(app: &App, journal: ShowId) {
-    if matches!(journal.kind(), JournalKind::Cinema(_)) {
+pub fn written(app: &App, journal: RecordsId) {
+    if journal.cinema().is_some() {
         app.corrections_due.wake();
     }
 }
 
 /// Why the tables did not take a change.
-pub(super) enum Rejection {
+pub enum Rejection {
     /// Another change came between. Decide again.
     Conflict,
     Failed(Problem),
@@ -118,7 +115,7 @@ impl From<anyhow::Error> for Rejection {
 
 /// Writes the records and takes them back. One that the tables reject must not enter the journal, where it would stop the
 /// owner's read models in every region.
-pub(super) async fn rehearse(app: &App, journal: ShowId, records: &[Stored]) -> Result<(), Rejection> {
+pub async fn rehearse(app: &App, journal: RecordsId, records: &[Stored]) -> Result<(), Rejection> {
     let mut client = app.db().await?;
     let transaction = client.transaction().await?;
     write(app, &transaction, journal, records).await?;

@@ -1,22 +1,22 @@
 //! What a cinema allows at its tills: the highest value of a new gift card, and the time after which an idle till locks.
 
-use common::{Amount, CinemaId, Currency, Money, Problem};
+use common::{Amount, Currency, Money, Problem};
 use domain::gift_orders::Amounts;
 use serde::{Deserialize, Serialize};
-use tokio_postgres::types::Json;
 
 use crate::catalogue::cinemas::model::Cinema;
 use crate::runtime::app::App;
 use crate::runtime::outage::db_failed;
-use crate::runtime::records::{Owner, Record, Tables};
+use crate::runtime::records::{Record, Tables};
+use crate::runtime::sql;
 
 /// The platform version that introduced the record.
-pub(super) const VERSION: u32 = 4;
+pub const VERSION: u32 = 4;
 const USUAL_LOCK_MIN: u16 = 5;
 const MAX_LOCK_MIN: u16 = 240;
 
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct TillLimits {
+pub struct TillLimits {
     pub max_gift_card: Money,
     /// 0: never.
     pub lock_after_min: u16,
@@ -66,12 +66,9 @@ pub struct GiftCardLimit(pub Money);
 impl GiftCardLimit {
     pub async fn of(app: &App, cinema: &Cinema) -> Result<Self, Problem> {
         let select = "SELECT limits FROM till_limits WHERE cinema_id = $1";
-        let row = app.db().await?.query_opt(select, &[&cinema.id.0]).await.map_err(db_failed)?;
-        let stored = row.map(|row| row.try_get::<_, Json<TillLimits>>(0)).transpose().map_err(db_failed)?;
-        Ok(Self(
-            TillLimits::in_force(stored.map(|json| json.0), cinema.currency, app.view.version())
-                .max_gift_card,
-        ))
+        let row = app.query_opt(select, &[&cinema.id.0]).await?;
+        let stored = row.map_or(Ok(None), |row| sql::json_or_default(&row, "limits")).map_err(db_failed)?;
+        Ok(Self(TillLimits::in_force(stored, cinema.currency, app.view.version()).max_gift_card))
     }
 
     pub fn check(self, field: &str, amount: i64) -> Result<(), Problem> {
@@ -86,30 +83,12 @@ impl GiftCardLimit {
 
 impl Record for TillLimits {
     const KIND: &'static str = "till_limits";
-
-    fn key(&self, owner: &Owner) -> String {
-        owner.cinema().as_ref().map(CinemaId::to_string).unwrap_or_default()
-    }
+    const TABLE: &'static str = "till_limits";
 
     async fn write(&self, tables: &Tables<'_>) -> anyhow::Result<()> {
         let upsert = "INSERT INTO till_limits (cinema_id, limits) VALUES ($1, $2)
                       ON CONFLICT (cinema_id) DO UPDATE SET limits = excluded.limits";
-        let limits = serde_json::to_value(self)?;
-        tables.db.execute(upsert, &[&tables.owner.cinema()?.0, &limits]).await?;
-        Ok(())
-    }
-
-    async fn clear(tables: &Tables<'_>) -> anyhow::Result<()> {
-        tables
-            .db
-            .execute("DELETE FROM till_limits WHERE cinema_id = $1", &[&tables.owner.cinema()?.0])
-            .await?;
-        Ok(())
-    }
-
-    /// Limits exist only in journals.
-    async fn existing(_: &App, _: &Owner) -> anyhow::Result<Vec<Self>> {
-        Ok(Vec::new())
+        tables.execute(upsert, &[&tables.owner.cinema()?.0, &serde_json::to_value(self)?]).await
     }
 }
 

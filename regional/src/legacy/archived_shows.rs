@@ -3,7 +3,7 @@
 
 use uuid::Uuid;
 
-use super::{ARCHIVED, BATCH_SHOWS, MOVEMENTS};
+use crate::back_office::rebuild::{ARCHIVED, BATCH_SHOWS, MOVEMENTS};
 use crate::runtime::app::App;
 
 const CLAIM: &str = "

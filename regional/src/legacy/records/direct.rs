@@ -3,18 +3,18 @@
 //! Invariant: a change holds the owner's row of `direct_writes` from before its decision until its commit. So once
 //! [`close`] returns, no direct change of that owner is under way or will follow.
 
-use common::{Problem, ShowId};
+use common::{Problem, RecordsId};
 use deadpool_postgres::Transaction;
 use domain::records::Record as Stored;
 use tokio::sync::Semaphore;
 use tokio_postgres::IsolationLevel;
 
-use super::change::Change;
-use super::tables::{self, Rejection};
-use super::{Owner, adoption};
+use super::adoption;
 use crate::runtime::app::App;
 use crate::runtime::audit::{self, Line};
 use crate::runtime::journals;
+use crate::runtime::journals::tables::{self, Rejection};
+use crate::runtime::records::{Change, Owner};
 
 const LOCK: &str = "
 INSERT INTO direct_writes AS d (journal, is_closed) VALUES ($1, false)
@@ -24,7 +24,7 @@ const CLOSE: &str = "
 INSERT INTO direct_writes (journal, is_closed) VALUES ($1, true) ON CONFLICT (journal) DO UPDATE SET is_closed = true";
 
 /// A change holds one connection while its decision takes another. The smallest pool has four.
-pub(super) struct Permits(Semaphore);
+pub struct Permits(Semaphore);
 
 impl Default for Permits {
     fn default() -> Self {
@@ -32,7 +32,7 @@ impl Default for Permits {
     }
 }
 
-pub(super) async fn change<T, F>(app: &App, owner: &Owner, decide: &impl Fn() -> F) -> Result<T, Rejection>
+pub async fn change<T, F>(app: &App, owner: &Owner, decide: &impl Fn() -> F) -> Result<T, Rejection>
 where
     F: Future<Output = Result<(Change, T), Problem>>,
 {
@@ -48,7 +48,7 @@ where
     }
     // A process that has just started may not know the version yet, and a journal that began with its cinema closed nothing.
     if journals::local_revision(&transaction, owner.journal()).await? > 0
-        || app.view.show(owner.journal()).is_some()
+        || app.view.journal(owner.journal().into()).is_some()
     {
         return Err(Rejection::Conflict);
     }
@@ -61,12 +61,7 @@ where
 }
 
 /// Needs no lock, because nothing knows the new owner before the commit.
-pub(super) async fn create(
-    app: &App,
-    owner: &Owner,
-    records: &[Stored],
-    lines: &[Line],
-) -> Result<(), Rejection> {
+pub async fn create(app: &App, owner: &Owner, records: &[Stored], lines: &[Line]) -> Result<(), Rejection> {
     let mut client = app.db().await?;
     commit(app, client.transaction().await?, owner.journal(), records, lines).await
 }
@@ -74,7 +69,7 @@ pub(super) async fn create(
 async fn commit(
     app: &App,
     transaction: Transaction<'_>,
-    journal: ShowId,
+    journal: RecordsId,
     records: &[Stored],
     lines: &[Line],
 ) -> Result<(), Rejection> {
@@ -87,7 +82,7 @@ async fn commit(
 }
 
 /// Waits for the owner's direct changes, and prevents further ones.
-pub(super) async fn close(app: &App, journal: ShowId) -> Result<(), Rejection> {
+pub async fn close(app: &App, journal: RecordsId) -> Result<(), Rejection> {
     app.db().await?.execute(CLOSE, &[&journal.0]).await?;
     Ok(())
 }

@@ -12,13 +12,12 @@ use common::{CinemaId, Problem};
 use domain::records::{MAX_RECORDS, Record as Stored};
 use futures::StreamExt;
 
-use super::change::Turns;
-use super::tables::{self, Rejection};
-use super::{Owner, are_replicated, direct, elsewhere};
+use super::direct;
 use crate::runtime::app::App;
+use crate::runtime::journals::tables::{self, Rejection};
 use crate::runtime::journals::{self, Outcome};
-use crate::runtime::outage::db_failed;
 use crate::runtime::record_kinds::Kinds;
+use crate::runtime::records::{Owner, Turns, are_replicated, elsewhere};
 
 /// A process that has not learned the new version yet can still create a cinema, so the search never ends.
 const PERIOD: Duration = Duration::from_secs(2);
@@ -31,7 +30,7 @@ const PART_BYTES: usize = 512 * 1024;
 const COMPLETE: &str = "
 SELECT c.journal FROM complete_journals c JOIN record_journals r ON r.id = c.journal WHERE r.revision > 0";
 
-pub(super) async fn run(app: App) {
+pub async fn run(app: App) {
     let pass = || async {
         if are_replicated(&app) && app.engine.is_first_process() { adopt_all(&app).await } else { Ok(()) }
     };
@@ -39,7 +38,7 @@ pub(super) async fn run(app: App) {
 }
 
 /// Tries each owner once, so that one that fails does not hold up the others.
-pub(super) async fn adopt_all(app: &App) -> anyhow::Result<()> {
+pub async fn adopt_all(app: &App) -> anyhow::Result<()> {
     let adopt = |owner: Owner| async move {
         let adopted = async {
             let _turn = app.state::<Turns>().take(owner.journal()).await?;
@@ -80,17 +79,17 @@ async fn unadopted(app: &App) -> anyhow::Result<Vec<Owner>> {
 }
 
 /// Fails unless this is the owner's home region, and it knows the owner.
-pub(super) async fn require_rows(app: &App, owner: &Owner) -> Result<(), Problem> {
+pub async fn require_rows(app: &App, owner: &Owner) -> Result<(), Problem> {
     let mut is_here = owner.is_home(app.region());
     if is_here && let Owner::Cinema(cinema) = owner {
-        let row = app.db().await?.query_opt("SELECT FROM cinemas WHERE id = $1", &[&cinema.0]).await;
-        is_here = row.map_err(db_failed)?.is_some();
+        let row = app.query_opt("SELECT FROM cinemas WHERE id = $1", &[&cinema.0]).await?;
+        is_here = row.is_some();
     }
     if is_here { Ok(()) } else { Err(elsewhere(app, owner.home_tag(), "cinema")) }
 }
 
 /// Adopts the owner unless its journal is complete. Returns the journal's revision, which the local tables have.
-pub(super) async fn completed(app: &App, owner: &Owner) -> Result<u64, Rejection> {
+pub async fn completed(app: &App, owner: &Owner) -> Result<u64, Rejection> {
     let journal = owner.journal();
     let mut revision = journals::catch_up(app, journal).await?;
     if revision > 0 && tables::is_complete(&app.db().await?, journal).await? {
@@ -113,7 +112,7 @@ pub(super) async fn completed(app: &App, owner: &Owner) -> Result<u64, Rejection
     Ok(revision)
 }
 
-pub(super) fn parts(records: Vec<Stored>) -> Vec<Vec<Stored>> {
+pub fn parts(records: Vec<Stored>) -> Vec<Vec<Stored>> {
     let (mut parts, mut bytes) = (Vec::<Vec<Stored>>::new(), 0);
     for record in records {
         let size = record.bytes();
