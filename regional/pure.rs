@@ -1,4 +1,4 @@
-//! Included by the tests of `show` and `replication`: checks that their source files stay free of I/O,
+//! Included by the tests of `domain` and `replication`: checks that their source files stay free of I/O,
 //! clocks, randomness and async code.
 
 /// Panics if a source file in `folder` contains a forbidden word: one of the list below, or one of `more`.

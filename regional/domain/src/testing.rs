@@ -3,20 +3,120 @@
 #![allow(clippy::unwrap_used, clippy::missing_panics_doc, reason = "a test may fail by panicking")]
 
 use jiff::{SignedDuration, Timestamp};
-use types::{CinemaId, HallId, MovieId, PaymentId, RefundId, RegionName, ReservationId, ShowId, UserId};
+use types::{
+    CinemaId, HallId, JournalId, MovieId, PaymentId, RefundId, RegionName, ReservationId, ShowId, UserId,
+};
 
+use crate::gift_book::BookEvent;
+use crate::legacy::day_facts;
 use crate::{
-    Cancel, ChangeSeats, Command, CommandRecord, CommandRequest, Contact, Created, Decision, Event, Method,
-    OrderedItem, Origin, Outcome, PlanRow, PlanSeat, PriceLine, RefundTier, Refusal, Reservation, Reserve,
-    Rules, SeatSelection, SeatStatus, SeatType, Show, StartPayment, Terms, decide_at,
+    Aggregate, Cancel, ChangeSeats, Command, CommandRecord, CommandRequest, Contact, Context, Created, Day,
+    Decision, Event, GiftBook, JournalState, Method, OrderedItem, Origin, Outcome, PlanRow, PlanSeat,
+    PriceLine, RefundTier, Refusal, Reservation, Reserve, Rules, SalesCommand, SeatSelection, SeatStatus,
+    SeatType, Sells, Show, ShowCommand, StartPayment, Terms,
 };
 
 /// A journal of format 1 that contains every kind of event, one entry per line.
 pub const FORMAT_1: &str = include_str!("tests/format_1.jsonl");
 
-/// A show in a hall of two rows with four seats each. A1 is an accessible seat, and A2 its companion seat.
-pub struct Stage {
-    pub show: Show,
+/// A kind of journal that a [`Stage`] can hold.
+pub trait Staged: Aggregate + std::fmt::Debug {
+    /// Decides a command for any kind of journal.
+    fn decide_any(&self, command: &Command, cx: Context) -> Result<Vec<Event>, Refusal>;
+
+    fn to_journal(&self) -> JournalState;
+
+    fn from_journal(state: JournalState) -> Option<Self>;
+
+    fn offer(&self, _now: Timestamp) -> Option<CommandRecord> {
+        None
+    }
+
+    fn snapshot(&self) -> Vec<u8> {
+        self.to_journal().to_snapshot()
+    }
+
+    fn restored(snapshot: &[u8]) -> Option<Self> {
+        Self::from_journal(JournalState::from_snapshot(snapshot)?)
+    }
+}
+
+impl Staged for Show {
+    fn decide_any(&self, command: &Command, cx: Context) -> Result<Vec<Event>, Refusal> {
+        self.dispatch(command, cx)
+    }
+
+    fn to_journal(&self) -> JournalState {
+        self.clone().into()
+    }
+
+    fn from_journal(state: JournalState) -> Option<Self> {
+        state.into_show()
+    }
+
+    fn offer(&self, now: Timestamp) -> Option<CommandRecord> {
+        crate::waiting::next_offer(self, now)
+    }
+}
+
+impl Staged for Day {
+    fn decide_any(&self, command: &Command, cx: Context) -> Result<Vec<Event>, Refusal> {
+        self.dispatch(command, cx)
+    }
+
+    fn to_journal(&self) -> JournalState {
+        self.clone().into()
+    }
+
+    fn from_journal(state: JournalState) -> Option<Self> {
+        state.as_day().cloned()
+    }
+}
+
+impl Staged for GiftBook {
+    fn decide_any(&self, command: &Command, cx: Context) -> Result<Vec<Event>, Refusal> {
+        self.dispatch(command, cx)
+    }
+
+    fn to_journal(&self) -> JournalState {
+        JournalState::Book(Box::new(self.clone()))
+    }
+
+    fn from_journal(state: JournalState) -> Option<Self> {
+        state.as_book().cloned()
+    }
+}
+
+impl Staged for JournalState {
+    fn decide_any(&self, command: &Command, cx: Context) -> Result<Vec<Event>, Refusal> {
+        self.decide(command, cx)
+    }
+
+    fn to_journal(&self) -> JournalState {
+        self.clone()
+    }
+
+    fn from_journal(state: JournalState) -> Option<Self> {
+        Some(state)
+    }
+
+    fn offer(&self, now: Timestamp) -> Option<CommandRecord> {
+        self.next_offer(now)
+    }
+}
+
+/// [`decide_at`] the newest platform version.
+pub fn decide(state: &impl Staged, request: &CommandRequest, now: Timestamp) -> Decision {
+    decide_at(state, request, now, types::version::NEWEST)
+}
+
+pub fn decide_at(state: &impl Staged, request: &CommandRequest, now: Timestamp, version: u32) -> Decision {
+    state.head().decide(request, now, version, |command, cx| state.decide_any(command, cx))
+}
+
+/// A journal with its state and its clock.
+pub struct Stage<A = Show> {
+    pub state: A,
     pub now: Timestamp,
     /// The platform version in force.
     pub version: u32,
@@ -51,6 +151,7 @@ pub fn start() -> Timestamp {
     "2027-03-01T12:00:00Z".parse().unwrap()
 }
 
+/// A show in a hall of two rows with four seats each. A1 is an accessible seat, and A2 its companion seat.
 pub fn facts() -> Created {
     let home: RegionName = "eu".parse().unwrap();
     let row = |name: &str, kinds: [SeatType; 4]| {
@@ -137,18 +238,61 @@ impl Stage {
     }
 
     pub fn of(facts: Created) -> Self {
+        Self::opened(Event::Created(Box::new(facts)))
+    }
+
+    pub fn seat(&self, name: &str) -> SeatStatus {
+        self.state.seats[self.state.plan.seat(name).unwrap() as usize].status()
+    }
+
+    /// The first ticket of a reservation.
+    pub fn ticket(&self, id: ReservationId) -> types::TicketId {
+        self.state.sales.reservations.get(&id).unwrap().tickets().next().unwrap().id
+    }
+}
+
+impl Stage<Day> {
+    /// The business day of [`start`] in the cinema of a show, with the show's terms.
+    pub fn day(show: &Created) -> Self {
+        let id = show.cinema.day(jiff::civil::date(2027, 3, 1));
+        let facts = day_facts(id, show.home.clone(), show.cinema, show.currency, start());
+        Self::opened(Event::Created(Box::new(Created { terms: show.terms.clone(), ..facts })))
+    }
+}
+
+impl Stage<GiftBook> {
+    /// The empty gift book of a show's cinema.
+    pub fn book(show: &Created) -> Self {
+        let opened =
+            BookEvent::Opened { cinema: show.cinema, home: show.home.clone(), currency: show.currency };
+        Self::opened(Event::Book(Box::new(opened)))
+    }
+}
+
+impl<A: Staged> Stage<A> {
+    pub fn opened(first: Event) -> Self {
         let led = Event::Led { epoch: 1, session: 1, attempt: 1 };
-        let group = |event| CommandRecord {
-            at: start(),
-            by: None,
-            key: None,
-            trace: None,
-            from: None,
-            events: vec![event],
-        };
-        let first = vec![group(led), group(Event::Created(Box::new(facts)))];
-        let show = Show::fold(None, 1, &first).unwrap().unwrap();
-        Self { show, now: start(), version: types::version::NEWEST, journal: vec![first], next: 0 }
+        let entry = Vec::from([led, first].map(|event| CommandRecord::new(start(), vec![event])));
+        let state = A::fold(None, 1, &entry).unwrap().unwrap();
+        Self { state, now: start(), version: types::version::NEWEST, journal: vec![entry], next: 0 }
+    }
+
+    pub fn id(&self) -> JournalId {
+        self.state.id().into()
+    }
+
+    pub fn journal_state(&self) -> JournalState {
+        self.state.to_journal()
+    }
+
+    pub fn untyped(self) -> Stage<JournalState> {
+        let Self { state, now, version, journal, next } = self;
+        Stage { state: state.to_journal(), now, version, journal, next }
+    }
+
+    /// Decides a command, and appends nothing.
+    pub fn decide(&self, request: &CommandRequest) -> Decision {
+        decide_at(&self.state, request, self.now, self.version)
     }
 
     pub fn chance(&mut self) -> u32 {
@@ -158,13 +302,13 @@ impl Stage {
 
     /// Decides a command, and appends its events and the offers that follow from them as one entry.
     pub fn submit(&mut self, request: CommandRequest) -> Decision {
-        let decision = decide_at(&self.show, &request, self.now, self.version);
+        let decision = self.decide(&request);
         if let Decision::Do(events) = &decision {
             let (by, key, trace) = (request.by, request.key, request.trace);
             self.append(CommandRecord { at: self.now, by, key, trace, from: None, events: events.clone() });
             let entry = self.journal.last_mut().unwrap();
-            while let Some(offer) = crate::waiting::next_offer(&self.show, self.now) {
-                self.show.apply_group(self.show.seq, entry.len(), &offer).unwrap();
+            while let Some(offer) = self.state.offer(self.now) {
+                self.state.apply_record(self.state.head().seq, entry.len(), &offer).unwrap();
                 entry.push(offer);
             }
         }
@@ -172,46 +316,38 @@ impl Stage {
     }
 
     pub fn append(&mut self, group: CommandRecord) {
-        let seq = self.show.seq + 1;
-        self.show.apply(seq, std::slice::from_ref(&group)).unwrap();
+        let seq = self.state.head().seq + 1;
+        self.state.apply(seq, std::slice::from_ref(&group)).unwrap();
         self.journal.push(vec![group]);
     }
 
     /// Continues with the state from a snapshot.
     pub fn restore_from_snapshot(&mut self) {
-        self.show = Show::from_snapshot(&self.show.to_snapshot()).unwrap();
+        self.state = A::restored(&self.state.snapshot()).unwrap();
     }
 
     /// Whether the state and its snapshot are those of the whole journal.
     pub fn equals_replay(&self) -> bool {
-        let fold = |state, (seq, groups): (u64, &Vec<CommandRecord>)| Show::fold(state, seq, groups).unwrap();
+        let fold = |state, (seq, groups): (u64, &Vec<CommandRecord>)| A::fold(state, seq, groups).unwrap();
         let replayed = (1..).zip(&self.journal).fold(None, fold).unwrap();
-        format!("{replayed:?}") == format!("{:?}", self.show)
-            && replayed.to_snapshot() == self.show.to_snapshot()
+        format!("{replayed:?}") == format!("{:?}", self.state) && replayed.snapshot() == self.state.snapshot()
     }
 
-    pub fn execute(&mut self, command: Command) -> Decision {
-        self.submit(CommandRequest { command, by: None, key: None, trace: None, from: None })
+    pub fn execute(&mut self, command: impl Into<Command>) -> Decision {
+        self.submit(CommandRequest::new(command.into()))
     }
 
     /// Advances the clock while no process leads the show, then appends the entry of a new leader.
     pub fn pass_unled(&mut self, secs: i64) {
         self.now += SignedDuration::from_secs(secs);
         let led = Event::Led { epoch: 2, session: 2, attempt: 1 };
-        self.append(CommandRecord {
-            at: self.now,
-            by: None,
-            key: None,
-            trace: None,
-            from: None,
-            events: vec![led],
-        });
-        self.execute(Command::ExpireDue);
+        self.append(CommandRecord::new(self.now, vec![led]));
+        self.execute(SalesCommand::ExpireDue);
     }
 
     pub fn pass(&mut self, secs: i64) {
         self.now += SignedDuration::from_secs(secs);
-        self.execute(Command::ExpireDue);
+        self.execute(SalesCommand::ExpireDue);
     }
 
     pub fn reserve(&mut self, customer: UserId, seats: &[&str]) -> Result<ReservationId, Refusal> {
@@ -220,11 +356,11 @@ impl Stage {
     }
 
     pub fn reserve_with(&mut self, wanted: Wanted) -> Result<ReservationId, Refusal> {
-        let id = ReservationId::new(self.show.plan.facts.show, self.now, self.chance());
+        let id = ReservationId::new(self.id(), self.now, self.chance());
         let Wanted { selection, customer, contact, origin, staff } = wanted;
         let reference = "REF".to_owned();
         let by_staff = staff.is_some();
-        let command = Command::Reserve(Reserve {
+        let command = ShowCommand::Reserve(Reserve {
             id,
             reference,
             customer,
@@ -235,7 +371,8 @@ impl Stage {
             by_staff,
             items: Vec::new(),
             or_for_guest: None,
-        });
+        })
+        .into();
         refused(self.submit(CommandRequest { command, by: staff, key: None, trace: None, from: None }))
             .map(|()| id)
     }
@@ -243,13 +380,13 @@ impl Stage {
     pub fn change(&mut self, reservation: ReservationId, seats: &[&str]) -> Result<(), Refusal> {
         let seats = seats.iter().map(|s| ((*s).to_owned(), None)).collect();
         let change = ChangeSeats { reservation, seats, by_staff: false };
-        refused(self.execute(Command::ChangeSeats(change)))
+        refused(self.execute(ShowCommand::ChangeSeats(change)))
     }
 
     pub fn order_items(&mut self, reservation: ReservationId, items: &[(&str, u32)]) -> Result<(), Refusal> {
         let items =
             items.iter().map(|&(code, quantity)| OrderedItem { code: code.into(), quantity }).collect();
-        refused(self.execute(Command::ChangeItems { reservation, items }))
+        refused(self.execute(ShowCommand::ChangeItems { reservation, items }))
     }
 
     pub fn start_payment(
@@ -257,20 +394,20 @@ impl Stage {
         reservation: ReservationId,
         method: Method,
     ) -> Result<PaymentId, Refusal> {
-        let id = PaymentId::new(self.show.plan.facts.show, self.now, self.chance());
+        let id = PaymentId::new(self.id(), self.now, self.chance());
         let (token, chance) = (Some("tok".to_owned()), self.chance());
         let command = StartPayment { id, reservation, method, token, limit: None, chance };
-        refused(self.execute(Command::StartPayment(command))).map(|()| id)
+        refused(self.execute(SalesCommand::StartPayment(command))).map(|()| id)
     }
 
     pub fn settle(&mut self, payment: PaymentId, outcome: Outcome) -> Decision {
         let refund = self.refund_id();
         let chance = self.chance();
-        self.execute(Command::SettlePayment { payment, outcome, chance, refund })
+        self.execute(SalesCommand::SettlePayment { payment, outcome, chance, refund })
     }
 
     pub fn refund_id(&mut self) -> RefundId {
-        RefundId::new(self.show.plan.facts.show, self.now, self.chance())
+        RefundId::new(self.id(), self.now, self.chance())
     }
 
     pub fn cancel(
@@ -281,7 +418,7 @@ impl Stage {
     ) -> Result<(), Refusal> {
         let refund = self.refund_id();
         let seats = seats.map(|names| names.iter().map(|n| (*n).to_owned()).collect());
-        refused(self.execute(Command::Cancel(Cancel { reservation, seats, by_staff, refund })))
+        refused(self.execute(ShowCommand::Cancel(Cancel { reservation, seats, by_staff, refund })))
     }
 
     pub fn buy(&mut self, customer: UserId, seats: &[&str]) -> (ReservationId, PaymentId) {
@@ -290,18 +427,11 @@ impl Stage {
         self.settle(payment, Outcome::Completed);
         (reservation, payment)
     }
+}
 
-    pub fn seat(&self, name: &str) -> SeatStatus {
-        self.show.seats[self.show.plan.seat(name).unwrap() as usize].status()
-    }
-
+impl<A: Sells> Stage<A> {
     pub fn reservation(&self, id: ReservationId) -> &Reservation {
-        &self.show.reservations[&id]
-    }
-
-    /// The first ticket of a reservation.
-    pub fn ticket(&self, id: ReservationId) -> types::TicketId {
-        self.show.reservations.get(&id).unwrap().tickets().next().unwrap().id
+        &self.state.sales().reservations[&id]
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use domain::book::{Book, BookEvent, CodeDigest, PaidWith, Worth};
+use domain::gift_book::{BookEvent, CodeDigest, GiftBook, PaidWith, Worth};
 use jiff::Timestamp;
 use types::{GiftCodeId, PaymentId, RedemptionId, RefundId};
 
@@ -110,7 +110,7 @@ impl BookLedger {
     }
 
     /// Whether the fold has the same balances.
-    pub fn agrees_with(&self, book: &Book) -> bool {
+    pub fn agrees_with(&self, book: &GiftBook) -> bool {
         book.codes.iter().map(|(id, code)| (id, &code.left)).eq(&self.left)
     }
 

@@ -2,7 +2,7 @@
 //! money was charged and refunded, and which keys were used. `marquee verify` compares it with the fold; the history
 //! checker of the simulation and of chaos compares it with the provider's records and the read models.
 //!
-//! Invariant: it shares no code with [`domain::Show::apply`] or [`domain::decide`], so that a defect there cannot hide itself.
+//! Invariant: it shares no code with the fold or the decisions of [`domain`], so that a defect there cannot hide itself.
 //! No journal makes it panic: it reports what is impossible, and reads on.
 
 mod baskets;
@@ -23,9 +23,9 @@ mod waiting;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use domain::{CommandRecord, Event, JournalState};
+use domain::{Aggregate, CommandRecord, Event, JournalState};
 use jiff::{SignedDuration, Timestamp};
-use types::{PaymentId, RedemptionId, RefundId, ReservationId, TicketId};
+use types::{JournalId, JournalKind, PaymentId, RedemptionId, RefundId, ReservationId, TicketId};
 
 use crate::gift_codes::BookLedger;
 use crate::money::{Back, BackState};
@@ -97,8 +97,7 @@ pub fn check_stored(entries: impl IntoIterator<Item = Vec<u8>>) -> Vec<(Fault, S
         JournalState::fold(state, seq, &groups)
     });
     match folded {
-        Ok(Some(JournalState::Show(show))) => found.extend(ledger.finish(&show)),
-        Ok(Some(JournalState::Records(records))) => found.extend(ledger.finish_records(&records)),
+        Ok(Some(state)) => found.extend(ledger.finish(&state)),
         Ok(None) => found.push((Fault::Fold, "the journal creates no show".into())),
         Err(why) => found.push((Fault::Fold, why)),
     }
@@ -170,7 +169,7 @@ impl Ledger {
             Event::Credited { .. } => {}
             Event::Created(facts) => {
                 self.enter_hall(&facts.rows);
-                self.is_day = facts.show.is_day();
+                self.is_day = matches!(JournalId::from(facts.show).kind(), JournalKind::Day(_));
                 self.counter.quota = facts.details.counter_quota.map(usize::from);
                 self.is_draft = facts.details.visibility == domain::Visibility::Draft;
             }

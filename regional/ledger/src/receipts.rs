@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use domain::{BreakdownLine, LineKind, Show};
+use domain::{BreakdownLine, LineKind, Sales};
 
 use crate::{Fault, Ledger};
 
@@ -45,9 +45,9 @@ fn unmirrored(lines: &[BreakdownLine], kept: i64) -> Option<String> {
 impl Ledger {
     /// Checks that captured money which is neither refunded nor owed covers what each order still has, that receipts
     /// state exactly this money and these tickets, that credit notes mirror their lines, and that no number is missing.
-    pub(super) fn check_orders(&self, show: &Show) -> Vec<(Fault, String)> {
+    pub(super) fn check_orders(&self, sales: &Sales) -> Vec<(Fault, String)> {
         let (mut found, mut numbers) = (Vec::new(), Vec::new());
-        for reservation in show.reservations.values() {
+        for reservation in sales.reservations.values() {
             let id = reservation.id;
             let Some((booking, placed)) = self.bookings.get(&id).zip(self.orders.placed.get(&id)) else {
                 continue;
@@ -65,7 +65,7 @@ impl Ledger {
                 ));
             }
             let mut lines = Vec::new();
-            for receipt in show.receipts_of(&reservation) {
+            for receipt in sales.receipts_of(&reservation) {
                 numbers.push(receipt.number as usize);
                 lines.extend(receipt.breakdown.lines);
             }
@@ -88,7 +88,7 @@ impl Ledger {
             }
         }
         numbers.sort_unstable();
-        if !numbers.into_iter().eq(1..=show.receipts_issued()) {
+        if !numbers.into_iter().eq(1..=sales.receipts_issued()) {
             found.push((Fault::Fold, "the number of a receipt is missing or used twice".into()));
         }
         found

@@ -30,7 +30,7 @@ impl Ledger {
     }
 
     /// Compares this reading with the fold of the same entries.
-    pub fn finish_records(&self, state: &Records) -> Vec<(Fault, String)> {
+    pub(crate) fn compare_records(&self, state: &Records) -> Vec<(Fault, String)> {
         let detail =
             || format!("the fold is at revision {} after {} stores", state.revision, self.revision());
         Vec::from_iter((state.revision != self.revision()).then(|| (Fault::Fold, detail())))

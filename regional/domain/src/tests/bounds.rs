@@ -67,7 +67,7 @@ fn the_share_of_an_address_includes_the_new_seats_and_the_customers_own() {
     let held = stage.reserve_with(best(ada, Some(1), 2)).unwrap();
     assert!(is_refused(stage.reserve_with(best(ada, Some(1), 1)).map(|_| ())));
     assert!(is_refused(stage.change(held, &["AA1", "AA2", "AA3"])));
-    assert_eq!(stage.show.seats_from(Some(Origin(1))), 42);
+    assert_eq!(stage.state.sales.seats_from(Some(Origin(1))), 42);
 }
 
 #[test]
@@ -75,11 +75,11 @@ fn seats_food_and_vouchers_together_change_a_hundred_times() {
     let mut stage = Stage::of(Created { terms: terms().stored(), ..facts() });
     let id = stage.reserve(UserId::new(), &["A3"]).unwrap();
     let voucher = |stage: &mut Stage| {
-        let (show, now) = (stage.show.id(), stage.now);
-        refused(stage.execute(Command::Voucher(VoucherCommand::Request {
+        let (show, now) = (stage.state.id(), stage.now);
+        refused(stage.execute(ShowCommand::Voucher(VoucherCommand::Request {
             id: RedemptionId::new(show, now, stage.journal.len() as u32),
             reservation: id,
-            voucher: GiftCodeId::new(show, now, 1),
+            voucher: GiftCodeId::new(facts().cinema.book(), now, 1),
             discount: Discount { kind: DiscountType::Percent, value: 10 },
         })))
     };
@@ -134,8 +134,8 @@ fn declines_count_for_an_hour_by_account_and_by_address() {
 #[test]
 fn the_search_for_many_seats_takes_one_pass_for_each() {
     let stage = hall(100, 50, None);
-    let mut seats = best_seats(&stage.show, 2_500, None, "adult").unwrap();
+    let mut seats = best_seats(&stage.state, 2_500, None, "adult").unwrap();
     seats.dedup();
     assert_eq!(seats.len(), 2_500);
-    assert!(seats.contains(&best_seats(&stage.show, 1, None, "adult").unwrap()[0]));
+    assert!(seats.contains(&best_seats(&stage.state, 1, None, "adult").unwrap()[0]));
 }

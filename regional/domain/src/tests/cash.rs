@@ -3,7 +3,7 @@
 use proptest::prelude::{ProptestConfig, any, proptest};
 
 use super::*;
-use crate::book::share_of_card;
+use crate::gift_book::share_of_card;
 use crate::movements::Movement;
 
 /// A show whose premium seats cost `price`, with a cashier and a customer.
@@ -38,9 +38,9 @@ impl Counter {
 
     fn pay(&mut self, by: UserId, reservation: ReservationId) -> PaymentId {
         let (id, chance) =
-            (PaymentId::new(self.stage.show.id(), self.stage.now, self.stage.chance()), self.stage.chance());
+            (PaymentId::new(self.stage.state.id(), self.stage.now, self.stage.chance()), self.stage.chance());
         let start = StartPayment { id, reservation, method: Method::Cash, token: None, limit: None, chance };
-        self.send(by, Command::StartPayment(start)).unwrap();
+        self.send(by, SalesCommand::StartPayment(start).into()).unwrap();
         id
     }
 
@@ -48,13 +48,13 @@ impl Counter {
     fn cancel(&mut self, by: UserId, reservation: ReservationId, seats: &[&str]) -> Result<(), Refusal> {
         let seats = (!seats.is_empty()).then(|| seats.iter().map(|seat| (*seat).to_owned()).collect());
         let (by_staff, refund) = (by == self.cashier, self.stage.refund_id());
-        self.send(by, Command::Cancel(Cancel { reservation, seats, by_staff, refund }))
+        self.send(by, ShowCommand::Cancel(Cancel { reservation, seats, by_staff, refund }).into())
     }
 
     fn cancel_show(&mut self) {
-        self.stage.execute(Command::CancelShow { reason: "no power".into() });
+        self.stage.execute(ShowCommand::CancelShow { reason: "no power".into() });
         let chance = self.stage.chance();
-        self.stage.execute(Command::CancelRest { limit: 10, chance });
+        self.stage.execute(ShowCommand::CancelRest { limit: 10, chance });
     }
 
     fn refund(&mut self, payment: PaymentId, amount: Option<i64>) -> Result<(), Refusal> {
@@ -65,26 +65,29 @@ impl Counter {
             reason: "noise".into(),
             lines: Default::default(),
         };
-        self.send(self.cashier, Command::Refund(refund))
+        self.send(self.cashier, SalesCommand::Refund(refund).into())
     }
 
     fn hand_out(&mut self, payment: PaymentId, amount: Option<i64>) -> Result<(), Refusal> {
         let refund = ManualRefund { payment, amount, reason: "cash".into(), in_cash: false };
-        self.send(self.cashier, Command::RefundManually(refund))
+        self.send(self.cashier, SalesCommand::RefundManually(refund).into())
     }
 
     fn reverse(&mut self, payment: PaymentId) -> Result<(), Refusal> {
-        self.send(self.cashier, Command::ReverseHandout(ReverseHandout { payment, by_manager: false }))
+        self.send(
+            self.cashier,
+            SalesCommand::ReverseHandout(ReverseHandout { payment, by_manager: false }).into(),
+        )
     }
 
     fn owed(&self, payment: PaymentId) -> i64 {
-        self.stage.show.payments[&payment].rounded().owed
+        self.stage.state.sales.payments[&payment].rounded().owed
     }
 
     /// The amount and the rounding of each movement of cash. Only the cashier may move coins.
     fn drawer(&self) -> Vec<(i64, i64)> {
         let cash: Vec<Movement> =
-            self.stage.show.movements(0).filter(|moved| moved.method == Method::Cash).collect();
+            self.stage.state.sales.movements(0).filter(|moved| moved.method == Method::Cash).collect();
         assert!(
             cash.iter().all(|moved| moved.cashier.map_or(moved.amount.amount == 0, |by| by == self.cashier)),
             "{cash:?}"
@@ -94,22 +97,22 @@ impl Counter {
 
     /// The rounding line of each receipt.
     fn rounding_lines(&self, reservation: ReservationId) -> Vec<i64> {
-        let receipts = self.stage.show.receipts_of(self.stage.reservation(reservation));
+        let receipts = self.stage.state.sales.receipts_of(self.stage.reservation(reservation));
         let lines = receipts.iter().flat_map(|receipt| &receipt.breakdown.lines);
         lines.filter(|line| line.kind == LineKind::Rounding).map(|line| line.gross).collect()
     }
 
     fn statuses(&self) -> Vec<RefundStatus> {
-        self.stage.show.refunds.values().map(|refund| refund.shown_status()).collect()
+        self.stage.state.sales.refunds.values().map(|refund| refund.shown_status()).collect()
     }
 
     fn scan(&mut self, ticket: TicketId, at: Option<Timestamp>) {
         let scan = CheckIn { ticket, nonce: self.stage.chance().to_string(), at, force: at.is_some() };
-        self.send(self.cashier, Command::CheckIn(scan)).unwrap();
+        self.send(self.cashier, ShowCommand::CheckIn(scan).into()).unwrap();
     }
 
     fn used(&self, reservation: ReservationId) -> Vec<(usize, i64)> {
-        let used = self.stage.show.used_cancellations(self.stage.reservation(reservation));
+        let used = self.stage.state.used_cancellations(self.stage.reservation(reservation));
         used.iter().map(|used| (used.seats.len(), used.refunded)).collect()
     }
 }
@@ -125,13 +128,16 @@ fn cash_is_owed_until_a_cashier_hands_it_out() {
             } else {
                 counter.cancel_show();
             }
-            assert_eq!(counter.stage.show.payments[&payment].status, PaymentStatus::Completed);
+            assert_eq!(counter.stage.state.sales.payments[&payment].status, PaymentStatus::Completed);
             assert_eq!((counter.owed(payment), counter.drawer()), (price, vec![(price, 0)]));
             assert_eq!(counter.statuses(), [RefundStatus::Pending]);
-            assert!(steps::waiting(&counter.stage.show, Timestamp::MAX).refunds.is_empty());
+            assert!(!counter.stage.jobs().iter().any(|job| matches!(job, Job::Refund(_))));
 
             let own = ManualRefund { payment, amount: None, reason: "cash".into(), in_cash: false };
-            assert_eq!(counter.send(counter.customer, Command::RefundManually(own)), Err(Refusal::OwnOrder));
+            assert_eq!(
+                counter.send(counter.customer, SalesCommand::RefundManually(own).into()),
+                Err(Refusal::OwnOrder)
+            );
             counter.hand_out(payment, Some(200)).unwrap();
             assert_eq!(
                 counter.hand_out(payment, Some(price)),
@@ -140,7 +146,7 @@ fn cash_is_owed_until_a_cashier_hands_it_out() {
             counter.hand_out(payment, None).unwrap();
             assert!(counter.hand_out(payment, None).is_err());
             assert_eq!(counter.drawer(), [(price, 0), (-200, 0), (200 - price, 0)]);
-            assert_eq!(counter.stage.show.payments[&payment].status, PaymentStatus::Refunded);
+            assert_eq!(counter.stage.state.sales.payments[&payment].status, PaymentStatus::Refunded);
             assert_eq!((counter.statuses(), faults(&counter.stage)), (vec![RefundStatus::Completed], vec![]));
         }
     }
@@ -177,7 +183,7 @@ fn until_the_upgrade_is_finished_cash_is_refunded_at_once() {
     let (first, payment) = counter.sell(&["B1"]);
     let (_, second) = counter.sell(&["B2"]);
     counter.cancel(counter.customer, first, &[]).unwrap();
-    assert_eq!(counter.stage.show.payments[&payment].status, PaymentStatus::Refunded);
+    assert_eq!(counter.stage.state.sales.payments[&payment].status, PaymentStatus::Refunded);
     assert_eq!(counter.reverse(payment), Err(Refusal::UpgradeNotFinished));
     counter.stage.version = 3;
     counter.cancel_show();
@@ -205,16 +211,19 @@ fn owed_money_of_a_card_counts_in_a_drawer_only_if_it_is_paid_in_cash() {
     let mut counter = Counter::new("CHF", 1691, Some(5));
     let (order, payment) = counter.stage.buy(counter.customer, &["B1"]);
     counter.cancel(counter.customer, order, &[]).unwrap();
-    let refund = counter.stage.show.refunds.keys().next().unwrap();
-    counter.stage.execute(Command::SettleRefund { refund, failed: Some("closed".into()) });
+    let refund = counter.stage.state.sales.refunds.keys().next().unwrap();
+    counter.stage.execute(SalesCommand::SettleRefund { refund, failed: Some("closed".into()) });
     counter.hand_out(payment, None).unwrap();
     assert!(counter.reverse(payment).is_err(), "it needs a manager");
     counter
-        .send(UserId::new(), Command::ReverseHandout(ReverseHandout { payment, by_manager: true }))
+        .send(
+            UserId::new(),
+            SalesCommand::ReverseHandout(ReverseHandout { payment, by_manager: true }).into(),
+        )
         .unwrap();
     assert_eq!((counter.owed(payment), counter.drawer()), (1691, vec![]));
     let in_cash = ManualRefund { payment, amount: None, reason: "cash".into(), in_cash: true };
-    counter.send(counter.cashier, Command::RefundManually(in_cash)).unwrap();
+    counter.send(counter.cashier, SalesCommand::RefundManually(in_cash).into()).unwrap();
     assert_eq!((counter.owed(payment), counter.drawer()), (0, vec![(-1690, 1)]));
     assert_eq!(counter.rounding_lines(order), [1]);
     assert_eq!(faults(&counter.stage), []);
@@ -233,7 +242,7 @@ fn cash_is_rounded_and_a_cancellation_reverses_the_rounding() {
         for way in ["counter", "refund", "show"] {
             let mut counter = Counter::new(currency, price, Some(coin));
             let ((order, payment), rounding) = (counter.sell(&["B1"]), cash - price);
-            assert_eq!(counter.stage.show.payments[&payment].rounded().amount, cash);
+            assert_eq!(counter.stage.state.sales.payments[&payment].rounded().amount, cash);
             match way {
                 "counter" => counter.cancel(counter.cashier, order, &[]).unwrap(),
                 "refund" => counter.refund(payment, Some(cash).filter(|cash| *cash > 0)).unwrap(),
@@ -258,12 +267,12 @@ fn owed_money_without_a_receipt_leaves_the_drawer_unrounded() {
     counter.stage.settle(payment, Outcome::Failed { reason: "timeout".into(), declined: false });
     counter.cancel(counter.customer, order, &[]).unwrap();
     counter.stage.settle(payment, Outcome::Completed);
-    let refund = counter.stage.show.refunds.keys().next().unwrap();
-    counter.stage.execute(Command::SettleRefund { refund, failed: Some("closed".into()) });
+    let refund = counter.stage.state.sales.refunds.keys().next().unwrap();
+    counter.stage.execute(SalesCommand::SettleRefund { refund, failed: Some("closed".into()) });
     let in_cash = ManualRefund { payment, amount: None, reason: "cash".into(), in_cash: true };
-    counter.send(counter.cashier, Command::RefundManually(in_cash)).unwrap();
+    counter.send(counter.cashier, SalesCommand::RefundManually(in_cash).into()).unwrap();
     assert_eq!((counter.owed(payment), counter.drawer()), (0, vec![(-1691, 0)]));
-    assert_eq!(counter.stage.show.movements(0).map(|moved| moved.amount.amount).sum::<i64>(), 0);
+    assert_eq!(counter.stage.state.sales.movements(0).map(|moved| moved.amount.amount).sum::<i64>(), 0);
     assert_eq!(faults(&counter.stage), []);
 }
 
@@ -273,7 +282,7 @@ fn only_the_part_that_is_paid_in_cash_is_rounded() {
     let (by_card, _) = counter.stage.buy(counter.customer, &["B4"]);
     assert_eq!(counter.rounding_lines(by_card), [0; 0]);
     let reservation = counter.stage.reserve(counter.customer, &["B1"]).unwrap();
-    let id = PaymentId::new(counter.stage.show.id(), counter.stage.now, 1);
+    let id = PaymentId::new(counter.stage.state.id(), counter.stage.now, 1);
     let card = StartPayment {
         id,
         reservation,
@@ -282,11 +291,11 @@ fn only_the_part_that_is_paid_in_cash_is_rounded() {
         limit: Some(1003),
         chance: 1,
     };
-    counter.send(counter.customer, Command::StartPayment(card)).unwrap();
+    counter.send(counter.customer, SalesCommand::StartPayment(card).into()).unwrap();
     counter.stage.settle(id, Outcome::Completed);
-    assert_eq!(counter.stage.show.due_in_cash(counter.stage.reservation(reservation)), 690);
+    assert_eq!(counter.stage.state.sales.due_in_cash(counter.stage.reservation(reservation)), 690);
     counter.pay(counter.cashier, reservation);
-    assert_eq!(counter.stage.show.handed_back(counter.stage.reservation(reservation), 1691), 1693);
+    assert_eq!(counter.stage.state.sales.handed_back(counter.stage.reservation(reservation), 1691), 1693);
     assert_eq!((counter.drawer(), counter.rounding_lines(reservation)), (vec![(690, 2)], vec![2]));
 }
 
@@ -308,7 +317,7 @@ proptest! {
                 3 => counter.hand_out(payment, amount),
                 _ => counter.reverse(payment),
             };
-            let shown = counter.stage.show.payments[&payment].rounded();
+            let shown = counter.stage.state.sales.payments[&payment].rounded();
             assert_eq!(counter.drawer().iter().map(|(cash, _)| cash).sum::<i64>(), shown.amount - shown.refunded);
         }
         let _ = counter.cancel(counter.cashier, order, &[]);
@@ -316,7 +325,7 @@ proptest! {
         let drawer = counter.drawer();
         assert!(drawer.iter().all(|(cash, _)| cash % i64::from(coin) == 0), "{drawer:?}");
         assert_eq!(drawer.iter().map(|(cash, _)| cash).sum::<i64>(), 0);
-        assert_eq!(counter.stage.show.movements(0).map(|moved| moved.rounding).sum::<i64>(), 0);
+        assert_eq!(counter.stage.state.sales.movements(0).map(|moved| moved.rounding).sum::<i64>(), 0);
         assert_eq!(counter.rounding_lines(order).iter().sum::<i64>(), 0);
         assert_eq!(faults(&counter.stage), []);
     }
@@ -334,7 +343,7 @@ fn used_tickets_are_listed_however_staff_take_them_back() {
         counter.stage.pass(60);
         if way == "undo" || way == "move" {
             let undo = UndoScan { ticket, nonce: "undo".into(), reason: "mistake".into() };
-            counter.send(cashier, Command::UndoScan(undo)).unwrap();
+            counter.send(cashier, ShowCommand::UndoScan(undo).into()).unwrap();
         }
         if way == "move" {
             let moves = vec![("B1".into(), "B3".into())];
@@ -346,7 +355,7 @@ fn used_tickets_are_listed_however_staff_take_them_back() {
                 by_staff: true,
                 chance: 7,
             };
-            counter.send(cashier, Command::MoveSeats(change)).unwrap();
+            counter.send(cashier, ShowCommand::MoveSeats(change).into()).unwrap();
         }
         assert_eq!(counter.used(order), []);
         match way {
@@ -401,7 +410,10 @@ fn cash_in_format_1_still_folds() {
     let show = entries
         .fold(None, |show, (seq, line)| Show::fold(show, seq, &decode(1, line.as_bytes()).unwrap()).unwrap());
     let show = show.unwrap();
-    let payment = show.payments.values().next().unwrap();
+    let payment = show.sales.payments.values().next().unwrap();
     assert_eq!(payment.rounded(), RoundedPayment { amount: 1690, refunded: 0, owed: 1690, rounding: -1 });
-    assert_eq!(show.movements(0).map(|moved| moved.amount.amount).collect::<Vec<_>>(), [1690, -1690, 1690]);
+    assert_eq!(
+        show.sales.movements(0).map(|moved| moved.amount.amount).collect::<Vec<_>>(),
+        [1690, -1690, 1690]
+    );
 }

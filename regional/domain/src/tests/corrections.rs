@@ -8,12 +8,13 @@ fn refusal(stage: &mut Stage, command: Command) -> Refusal {
 }
 
 fn terms(prices: Option<Vec<PriceLine>>, limit: Option<Option<u32>>) -> Command {
-    Command::ChangeShow(ChangeShow { prices, max_seats_per_customer: limit, ..ChangeShow::default() })
+    ShowCommand::ChangeShow(ChangeShow { prices, max_seats_per_customer: limit, ..ChangeShow::default() })
+        .into()
 }
 
 fn moving(reservation: ReservationId, moves: &[(&str, &str)], blocks_old: bool) -> Command {
     let moves = moves.iter().map(|(from, to)| ((*from).to_owned(), (*to).to_owned())).collect();
-    Command::MoveSeats(MoveSeats {
+    ShowCommand::MoveSeats(MoveSeats {
         reservation,
         moves,
         reason: "broken".into(),
@@ -21,13 +22,14 @@ fn moving(reservation: ReservationId, moves: &[(&str, &str)], blocks_old: bool) 
         by_staff: true,
         chance: 77,
     })
+    .into()
 }
 
 /// A customer's move. It asks to block the old seats, which must have no effect.
 fn own_move(stage: &mut Stage, reservation: ReservationId, from: &str, to: &str) -> Result<(), Refusal> {
     let (moves, reason, chance) = (vec![(from.to_owned(), to.to_owned())], "mine".to_owned(), stage.chance());
     let command = MoveSeats { reservation, moves, reason, blocks_old: true, by_staff: false, chance };
-    refused(stage.execute(Command::MoveSeats(command)))
+    refused(stage.execute(ShowCommand::MoveSeats(command)))
 }
 
 #[track_caller]
@@ -38,19 +40,19 @@ fn assert_wrong_state(result: Result<(), Refusal>, part: &str) {
 
 /// Each ticket's seat and status.
 fn tickets(stage: &Stage, id: ReservationId) -> Vec<(String, TicketStatus)> {
-    let reservation = stage.show.reservations.get(&id).unwrap();
-    let seen = |t: WithId<'_, Ticket>| (stage.show.plan.place(t.seat).name.to_owned(), t.status);
+    let reservation = stage.state.sales.reservations.get(&id).unwrap();
+    let seen = |t: WithId<'_, Ticket>| (stage.state.plan.place(t.seat).name.to_owned(), t.status);
     reservation.tickets().map(seen).collect()
 }
 
 fn scan(stage: &mut Stage, ticket: TicketId, nonce: &str) -> Decision {
-    stage.execute(Command::CheckIn(CheckIn { ticket, nonce: nonce.into(), at: None, force: false }))
+    stage.execute(ShowCommand::CheckIn(CheckIn { ticket, nonce: nonce.into(), at: None, force: false }))
 }
 
 #[test]
 fn a_show_follows_its_cinema_and_its_film_until_it_begins() {
     let mut stage = Stage::new();
-    let before = stage.show.clone();
+    let before = stage.state.clone();
     let wanted = CorrectableFacts {
         cinema_name: Some("Lichtburg".into()),
         time_zone: Some("Europe/London".into()),
@@ -58,7 +60,7 @@ fn a_show_follows_its_cinema_and_its_film_until_it_begins() {
         runtime_min: Some(130),
         ..CorrectableFacts::default()
     };
-    let decision = stage.execute(Command::CorrectFacts(wanted.clone()));
+    let decision = stage.execute(ShowCommand::CorrectFacts(wanted.clone()));
     let Decision::Do(events) = decision else { panic!("{decision:?}") };
     let [Event::FactsCorrected(correction)] = &events[..] else { panic!("{events:?}") };
     // The event contains only what differs, with the values before.
@@ -69,17 +71,18 @@ fn a_show_follows_its_cinema_and_its_film_until_it_begins() {
     };
     assert_eq!(correction.now, differing("Europe/London", 130));
     assert_eq!(correction.was, differing("Europe/Berlin", 103));
-    let facts = &stage.show.plan.facts;
+    let facts = &stage.state.plan.facts;
     assert_eq!((facts.time_zone.as_str(), facts.runtime_min), ("Europe/London", 130));
-    assert_eq!(facts.ends_at(stage.show.starts_at), stage.show.starts_at + SignedDuration::from_mins(130));
+    assert_eq!(facts.ends_at(stage.state.starts_at), stage.state.starts_at + SignedDuration::from_mins(130));
     assert_eq!(before.plan.facts.runtime_min, 103, "earlier states do not change");
-    assert_eq!(stage.execute(Command::CorrectFacts(wanted)), Decision::Already);
+    assert_eq!(stage.execute(ShowCommand::CorrectFacts(wanted)), Decision::Already);
 
-    let other = || Command::CorrectFacts(CorrectableFacts { title: Some("Oz".into()), ..Default::default() });
+    let other =
+        || ShowCommand::CorrectFacts(CorrectableFacts { title: Some("Oz".into()), ..Default::default() });
     let mut canceled = Stage::new();
-    canceled.execute(Command::CancelShow { reason: "no power".into() });
+    canceled.execute(ShowCommand::CancelShow { reason: "no power".into() });
     assert_eq!(canceled.execute(other()), Decision::Already);
-    stage.now = stage.show.starts_at;
+    stage.now = stage.state.starts_at;
     assert_eq!(stage.execute(other()), Decision::Already, "a past show keeps what it was sold as");
 }
 
@@ -106,16 +109,16 @@ fn new_prices_apply_only_to_later_sales() {
     let student = vec![("A4".to_owned(), Some("student".to_owned()))];
     let student = stage.reserve_with(Wanted::new(SeatSelection::Seats(student))).unwrap();
     let line = stage.reservation(student).seats[0];
-    assert_eq!((stage.show.category(line.category), line.amount), ("student", 900));
+    assert_eq!((stage.state.sales.category(line.category), line.amount), ("student", 900));
     // A seat that the customer keeps costs the same, also in a category that is no longer sold. Another seat costs
     // what it costs now.
     let kept = vec![("A3".to_owned(), Some("child".to_owned())), ("B4".to_owned(), None)];
     let change = ChangeSeats { reservation: held, seats: kept, by_staff: false };
-    refused(stage.execute(Command::ChangeSeats(change))).unwrap();
+    refused(stage.execute(ShowCommand::ChangeSeats(change))).unwrap();
     assert_eq!(stage.reservation(held).total_minor(), 700 + 3_000);
     stage.start_payment(held, Method::Cash).unwrap();
     stage.cancel(paid, None, false).unwrap();
-    assert_eq!(stage.show.payments[&payment].refunded, 1_500, "the price paid is refunded");
+    assert_eq!(stage.state.sales.payments[&payment].refunded, 1_500, "the price paid is refunded");
 }
 
 #[test]
@@ -128,7 +131,7 @@ fn a_new_seat_limit_keeps_existing_reservations() {
     assert_eq!(stage.reserve(ada, &["B2"]).unwrap_err(), Refusal::SeatLimit { limit: 2 });
     refused(stage.execute(terms(None, Some(None)))).unwrap();
     stage.reserve(ada, &["B2"]).unwrap();
-    stage.now = stage.show.starts_at;
+    stage.now = stage.state.starts_at;
     assert!(matches!(refusal(&mut stage, terms(None, Some(Some(2)))), Refusal::WrongState(_)));
 }
 
@@ -144,10 +147,10 @@ fn a_paid_customer_moves_from_a_broken_seat_at_the_same_price() {
     let seats = |seats: [(&str, TicketStatus); 3]| seats.map(|(seat, status)| (seat.to_owned(), status));
     assert_eq!(tickets(&stage, id), seats([("A3", void), ("A4", valid), ("B1", valid)]));
     assert_eq!(scan(&mut stage, old, "1"), Decision::Refuse(Refusal::TicketCanceled));
-    let new = stage.show.reservations.get(&id).unwrap().tickets().last().unwrap().id;
+    let new = stage.state.sales.reservations.get(&id).unwrap().tickets().last().unwrap().id;
     assert!(new != old && matches!(scan(&mut stage, new, "2"), Decision::Do(_)));
     stage.cancel(id, None, true).unwrap();
-    assert_eq!(stage.show.payments[&payment].refunded, 2_000);
+    assert_eq!(stage.state.sales.payments[&payment].refunded, 2_000);
     assert_eq!(stage.seat("B1"), SeatStatus::Free);
 }
 
@@ -171,9 +174,9 @@ fn an_admitted_visitor_stays_admitted_after_a_move() {
     let (id, _) = stage.buy(UserId::new(), &["A3"]);
     let old = stage.ticket(id);
     scan(&mut stage, old, "1");
-    stage.now = stage.show.starts_at + SignedDuration::from_mins(5);
+    stage.now = stage.state.starts_at + SignedDuration::from_mins(5);
     refused(stage.execute(moving(id, &[("A3", "A4")], false))).unwrap();
-    let new = stage.show.reservations.get(&id).unwrap().tickets().last().unwrap().id;
+    let new = stage.state.sales.reservations.get(&id).unwrap().tickets().last().unwrap().id;
     assert!(matches!(scan(&mut stage, new, "2"), Decision::Refuse(Refusal::AlreadyAdmitted { .. })));
     assert_eq!(stage.seat("A3"), SeatStatus::Free);
 }
@@ -229,9 +232,9 @@ fn a_customer_moves_only_to_seats_of_the_same_price() {
     let doubled = facts().prices.into_iter().map(|line| PriceLine { amount: line.amount * 2, ..line });
     refused(stage.execute(terms(Some(doubled.collect()), None))).unwrap();
     own_move(&mut stage, id, "A3", "A4").unwrap();
-    stage.now = stage.show.starts_at - SignedDuration::from_mins(90);
+    stage.now = stage.state.starts_at - SignedDuration::from_mins(90);
     stage.cancel(id, None, false).unwrap();
-    assert_eq!(stage.show.payments[&payment].refunded, 500);
+    assert_eq!(stage.state.sales.payments[&payment].refunded, 500);
 }
 
 #[test]
@@ -248,11 +251,11 @@ fn a_customer_leaves_no_single_gap_and_no_companion_alone() {
 fn a_customer_moves_until_an_hour_before_the_start() {
     let mut stage = Stage::new();
     let (id, _) = stage.buy(UserId::new(), &["B1"]);
-    stage.now = stage.show.starts_at - SignedDuration::from_hours(1);
+    stage.now = stage.state.starts_at - SignedDuration::from_hours(1);
     own_move(&mut stage, id, "B1", "B2").unwrap();
     stage.pass(1);
     assert_wrong_state(own_move(&mut stage, id, "B2", "B3"), "begins soon");
-    stage.now = stage.show.starts_at;
+    stage.now = stage.state.starts_at;
     assert_eq!(own_move(&mut stage, id, "B2", "B3"), Err(Refusal::NotOnSale("the show has begun")));
 }
 
@@ -267,7 +270,7 @@ fn a_customer_cannot_move_after_an_admission_even_with_a_replaced_ticket() {
     let (id, _) = stage.buy(UserId::new(), &["B1"]);
     let ticket = stage.ticket(id);
     own_move(&mut stage, id, "B1", "B2").unwrap();
-    stage.execute(Command::CheckIn(CheckIn { ticket, nonce: "2".into(), at: None, force: true }));
+    stage.execute(ShowCommand::CheckIn(CheckIn { ticket, nonce: "2".into(), at: None, force: true }));
     assert_wrong_state(own_move(&mut stage, id, "B2", "B3"), "was used");
 }
 
@@ -293,7 +296,7 @@ fn a_corrected_address_replaces_the_old_one() {
     let contact = Some(Contact::counted("adda@example.org"));
     let bought = stage.reserve_with(Wanted { contact, ..Wanted::seats(&["B1"]) }).unwrap();
     stage.start_payment(bought, Method::Cash).unwrap();
-    let confirm = |reservation, address: Option<&str>| Command::RequestConfirmation {
+    let confirm = |reservation, address: Option<&str>| ShowCommand::RequestConfirmation {
         reservation,
         contact: address.map(Contact::counted),
     };
@@ -303,29 +306,35 @@ fn a_corrected_address_replaces_the_old_one() {
     }
 
     let unpaid = stage.reserve_with(Wanted::seats(&["A3"])).unwrap();
-    assert!(matches!(refusal(&mut stage, confirm(unpaid, None)), Refusal::WrongState(_)));
+    assert!(matches!(refusal(&mut stage, confirm(unpaid, None).into()), Refusal::WrongState(_)));
     refused(stage.execute(confirm(unpaid, Some("eve@example.org")))).unwrap();
     assert_eq!(address(&stage, unpaid), Some(Contact::counted("eve@example.org")));
     stage.pass(600);
-    assert_eq!(refusal(&mut stage, confirm(unpaid, Some("ada@example.org"))), Refusal::ReservationExpired);
+    assert_eq!(
+        refusal(&mut stage, confirm(unpaid, Some("ada@example.org")).into()),
+        Refusal::ReservationExpired
+    );
     let nameless = stage.reserve_with(Wanted::seats(&["A3"])).unwrap();
     stage.start_payment(nameless, Method::Cash).unwrap();
-    assert_eq!(refusal(&mut stage, confirm(nameless, None)), Refusal::WrongState(Obstacle::NoAddress));
+    assert_eq!(refusal(&mut stage, confirm(nameless, None).into()), Refusal::WrongState(Obstacle::NoAddress));
 }
 
 /// The card's prices may have been computed before a manager changed the show.
 #[test]
 fn the_prices_of_a_card_do_not_replace_those_set_by_hand() {
     let list = |amount| vec![PriceLine { seat_type: SeatType::Standard, category: "adult".into(), amount }];
-    let card =
-        |amount| Command::ChangeShow(ChangeShow { card_prices: Some(list(amount)), ..ChangeShow::default() });
-    let follow = Command::ChangeShow(ChangeShow { prices_from_card: Some(true), ..ChangeShow::default() });
+    let card = |amount| {
+        ShowCommand::ChangeShow(ChangeShow { card_prices: Some(list(amount)), ..ChangeShow::default() })
+            .into()
+    };
+    let follow =
+        ShowCommand::ChangeShow(ChangeShow { prices_from_card: Some(true), ..ChangeShow::default() }).into();
     let mut stage = Stage::of(Created { prices_from_card: true, ..facts() });
     for (command, amount) in
         [(card(7), 7), (terms(Some(list(7)), None), 7), (card(8), 7), (follow, 7), (card(9), 9)]
     {
         stage.execute(command);
-        assert_eq!(stage.show.plan.facts.prices, list(amount));
+        assert_eq!(stage.state.plan.facts.prices, list(amount));
     }
 }
 
@@ -350,8 +359,8 @@ fn repeating_a_failed_refund_does_not_void_a_free_ticket() {
     let mut stage = Stage::of(Created { prices, ..facts() });
     let (id, payment) = stage.buy(UserId::new(), &["A3", "B1"]);
     stage.cancel(id, Some(&["A3"]), false).unwrap();
-    let refund = stage.show.refunds.values().next().unwrap().id;
-    stage.execute(Command::SettleRefund { refund, failed: Some("card_closed".into()) });
+    let refund = stage.state.sales.refunds.values().next().unwrap().id;
+    stage.execute(SalesCommand::SettleRefund { refund, failed: Some("card_closed".into()) });
 
     let again = NewRefund {
         id: stage.refund_id(),
@@ -360,9 +369,12 @@ fn repeating_a_failed_refund_does_not_void_a_free_ticket() {
         reason: "again".into(),
         lines: NamedLines::default(),
     };
-    assert_eq!(refusal(&mut stage, Command::Refund(again)), Refusal::WrongState(Obstacle::VoidsFreeTickets));
+    assert_eq!(
+        refusal(&mut stage, SalesCommand::Refund(again).into()),
+        Refusal::WrongState(Obstacle::VoidsFreeTickets)
+    );
     let manual = ManualRefund { payment, amount: None, reason: "in cash".into(), in_cash: false };
-    refused(stage.execute(Command::RefundManually(manual))).unwrap();
+    refused(stage.execute(SalesCommand::RefundManually(manual))).unwrap();
     assert_eq!(stage.reservation(id).status, ReservationStatus::Paid);
     assert_eq!(stage.seat("B1"), SeatStatus::Sold);
 }
@@ -371,8 +383,8 @@ fn repeating_a_failed_refund_does_not_void_a_free_ticket() {
 fn a_show_with_sales_takes_the_copy_of_its_film_from_version_4_on() {
     let mut stage = Stage::new();
     stage.buy(UserId::new(), &["A3"]);
-    let (original, copy) = (stage.show.plan.facts.movie, types::MovieId::new());
-    let command = || Command::CorrectFacts(CorrectableFacts { movie: Some(copy), ..Default::default() });
+    let (original, copy) = (stage.state.plan.facts.movie, types::MovieId::new());
+    let command = || ShowCommand::CorrectFacts(CorrectableFacts { movie: Some(copy), ..Default::default() });
     let decision = stage.execute(command());
     let Decision::Do(events) = &decision else { panic!("{decision:?}") };
     let [Event::FactsCorrected(correction)] = &events[..] else { panic!("{events:?}") };
@@ -380,7 +392,7 @@ fn a_show_with_sales_takes_the_copy_of_its_film_from_version_4_on() {
         serde_json::json!([correction.was, correction.now]),
         serde_json::json!([{"movie": original}, {"movie": copy}])
     );
-    assert_eq!(stage.show.plan.facts.movie, copy);
+    assert_eq!(stage.state.plan.facts.movie, copy);
     assert_eq!(stage.execute(command()), Decision::Already);
     assert_eq!(decision.within_version(3), Decision::Refuse(Refusal::UpgradeNotFinished));
 }

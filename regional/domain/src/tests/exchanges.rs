@@ -13,7 +13,7 @@ struct Cinema {
     stages: [Stage; 2],
     customer: UserId,
     /// Every call between the shows, with its recipient.
-    sent: Vec<(types::ShowId, ExchangeCommand)>,
+    sent: Vec<(types::JournalId, ExchangeCommand)>,
 }
 
 impl Cinema {
@@ -23,8 +23,8 @@ impl Cinema {
         Self { stages: [Stage::of(first), Stage::of(second)], customer: UserId::new(), sent: Vec::new() }
     }
 
-    fn stage(&mut self, show: types::ShowId) -> &mut Stage {
-        self.stages.iter_mut().find(|stage| stage.show.id() == show).unwrap()
+    fn stage(&mut self, show: types::JournalId) -> &mut Stage {
+        self.stages.iter_mut().find(|stage| stage.id() == show).unwrap()
     }
 
     fn pass(&mut self, secs: i64) {
@@ -36,15 +36,15 @@ impl Cinema {
     }
 
     fn status(&mut self, id: ReservationId) -> ReservationStatus {
-        self.stage(id.show()).reservation(id).status
+        self.stage(id.journal()).reservation(id).status
     }
 
     fn exchange(&mut self, old: ReservationId, to: usize, seats: &[&str]) -> Result<ReservationId, Refusal> {
         let customer = Some(self.customer);
-        let from = self.stage(old.show());
-        let trade_in = Some(appraise(&from.show, old, None, customer, false, from.now, from.version)?);
+        let from = self.stage(old.journal());
+        let trade_in = Some(appraise(&from.state, old, None, customer, false, from.now, from.version)?);
         let stage = &mut self.stages[to];
-        let id = ReservationId::new(stage.show.id(), stage.now, stage.chance());
+        let id = ReservationId::new(stage.state.id(), stage.now, stage.chance());
         let reserve = Reserve {
             id,
             reference: "NEW".into(),
@@ -57,31 +57,32 @@ impl Cinema {
             by_staff: false,
             or_for_guest: None,
         };
-        refused(stage.execute(Command::Exchange(Box::new(ExchangeCommand::Start { reserve, trade_in }))))
+        refused(stage.execute(ShowCommand::Exchange(Box::new(ExchangeCommand::Start { reserve, trade_in }))))
             .map(|()| id)
     }
 
     fn pay(&mut self, id: ReservationId) {
-        let stage = self.stage(id.show());
+        let stage = self.stage(id.journal());
         if let Ok(payment) = stage.start_payment(id, Method::Card) {
             stage.settle(payment, Outcome::Completed);
         }
     }
 
-    fn send(&mut self, show: types::ShowId, command: impl FnOnce(RefundId) -> ExchangeCommand) {
+    fn send(&mut self, show: types::JournalId, command: impl FnOnce(RefundId) -> ExchangeCommand) {
         let command = command(self.stage(show).refund_id());
-        refused(self.stage(show).execute(Command::Exchange(Box::new(command.clone())))).unwrap();
+        refused(self.stage(show).execute(ShowCommand::Exchange(Box::new(command.clone())))).unwrap();
         self.sent.push((show, command));
     }
 
     /// One pass of a show's reconciler.
     fn reconcile(&mut self, at: usize, loses_replies: bool) {
-        let waiting = steps::waiting(&self.stages[at].show, Timestamp::MAX);
-        for payment in waiting.payments {
-            let take = self.stages[at].show.take_for(payment).unwrap();
-            let old = take.trade_in.reservation.show();
+        let jobs = self.stages[at].jobs();
+        for &job in &jobs {
+            let Job::Payment(payment) = job else { continue };
+            let take = self.stages[at].state.take_for(payment).unwrap();
+            let old = take.trade_in.reservation.journal();
             self.send(old, |first| ExchangeCommand::Take(take, first));
-            let outcome = if self.stage(old).show.has_transferred(payment).unwrap() {
+            let outcome = if self.stage(old).state.sales.has_transferred(payment).unwrap() {
                 Outcome::Completed
             } else {
                 Outcome::Failed { reason: "no".into(), declined: false }
@@ -90,12 +91,13 @@ impl Cinema {
                 self.stages[at].settle(payment, outcome);
             }
         }
-        for refund in waiting.refunds {
-            if let Some((old, put_back)) = self.stages[at].show.put_back_for(refund) {
+        for job in jobs {
+            let Job::Refund(refund) = job else { continue };
+            if let Some((old, put_back)) = self.stages[at].state.sales.put_back_for(refund) {
                 self.send(old, |first| ExchangeCommand::PutBack(put_back, first));
             }
             if !loses_replies {
-                self.stages[at].execute(Command::SettleRefund { refund, failed: None });
+                self.stages[at].execute(SalesCommand::SettleRefund { refund, failed: None });
             }
         }
     }
@@ -105,18 +107,18 @@ impl Cinema {
         // A refund passes through at most three exchanges.
         (0..12).for_each(|pass| self.reconcile(pass % 2, false));
         for (show, delayed) in self.sent.clone() {
-            assert_eq!(self.stage(show).execute(Command::Exchange(Box::new(delayed))), Decision::Already);
+            assert_eq!(self.stage(show).execute(ShowCommand::Exchange(Box::new(delayed))), Decision::Already);
         }
         for stage in &self.stages {
             let faults = faults(stage);
             assert!(faults.is_empty(), "{faults:?}");
         }
         let claims: Vec<_> =
-            self.stages.iter().flat_map(|stage| TransferClaim::all_of(&stage.show)).collect();
+            self.stages.iter().flat_map(|stage| TransferClaim::all_of(&stage.state.sales)).collect();
         for claim in claims {
-            assert!(claim.holds(&self.stage(claim.old_show).show), "{claim:?}");
+            assert!(claim.holds(&self.stage(claim.old_show).state.sales), "{claim:?}");
         }
-        let payments = self.stages.iter().flat_map(|stage| stage.show.payments.values());
+        let payments = self.stages.iter().flat_map(|stage| stage.state.sales.payments.values());
         payments
             .filter(|p| p.method == Method::Card)
             .fold((0, 0), |sum, p| (sum.0 + p.amount, sum.1 + p.refunded))
@@ -145,12 +147,21 @@ fn an_exchange_rolls_back_if_the_old_ticket_was_used_meanwhile() {
     let old = cinema.buy(&["A3"]);
     let new = cinema.exchange(old, 1, &["B1"]).unwrap();
     let ticket = cinema.stages[0].ticket(old);
-    cinema.stages[0].execute(Command::CheckIn(CheckIn { ticket, nonce: "1".into(), at: None, force: false }));
+    cinema.stages[0].execute(ShowCommand::CheckIn(CheckIn {
+        ticket,
+        nonce: "1".into(),
+        at: None,
+        force: false,
+    }));
     assert_eq!(cinema.exchange(old, 1, &["A3"]), Err(Refusal::WrongState(Obstacle::TicketUsed)));
     cinema.pay(new);
     cinema.reconcile(1, true);
     // The decision stands although its reason is gone.
-    cinema.stages[0].execute(Command::UndoScan(UndoScan { ticket, nonce: "2".into(), reason: "x".into() }));
+    cinema.stages[0].execute(ShowCommand::UndoScan(UndoScan {
+        ticket,
+        nonce: "2".into(),
+        reason: "x".into(),
+    }));
     assert_eq!(cinema.finish(), (1_500, 500));
     assert_eq!(
         (cinema.status(old), cinema.stages[1].seat("B1")),
@@ -177,9 +188,9 @@ fn the_old_tickets_stay_valid_if_the_new_show_is_canceled_during_the_payment() {
     let new = cinema.exchange(old, 1, &["B1"]).unwrap();
     let stage = &mut cinema.stages[1];
     let difference = stage.start_payment(new, Method::Card).unwrap();
-    stage.execute(Command::CancelShow { reason: "no power".into() });
+    stage.execute(ShowCommand::CancelShow { reason: "no power".into() });
     stage.settle(difference, Outcome::Completed);
-    stage.execute(Command::CancelRest { limit: 9, chance: 77 });
+    stage.execute(ShowCommand::CancelRest { limit: 9, chance: 77 });
     assert_eq!(cinema.finish(), (1_500, 500));
     assert_eq!(cinema.status(old), ReservationStatus::Paid);
     assert_eq!(cinema.status(new), ReservationStatus::Canceled);
@@ -191,7 +202,7 @@ fn an_outage_neither_frees_the_new_seats_nor_causes_a_fee() {
     let old = cinema.buy(&["A3"]);
     let new = cinema.exchange(old, 1, &["A3"]).unwrap();
     cinema.pass(23 * 3_600);
-    assert!(cinema.stages[1].show.payments[&payment_id(new)].is_open());
+    assert!(cinema.stages[1].state.sales.payments[&payment_id(new)].is_open());
     assert_eq!((cinema.finish(), cinema.status(new)), ((1_000, 0), ReservationStatus::Paid));
 }
 
@@ -201,7 +212,7 @@ fn new_tickets_without_a_transfer_contradict_the_old_show() {
     let old = cinema.buy(&["A3"]);
     let new = cinema.exchange(old, 1, &["A3"]).unwrap();
     cinema.stages[1].settle(payment_id(new), Outcome::Completed);
-    assert!(!TransferClaim::all_of(&cinema.stages[1].show)[0].holds(&cinema.stages[0].show));
+    assert!(!TransferClaim::all_of(&cinema.stages[1].state.sales)[0].holds(&cinema.stages[0].state.sales));
 }
 
 #[test]
@@ -216,7 +227,7 @@ fn the_refund_tiers_apply() {
     assert_eq!(cinema.exchange(other, 1, &["A4"]), Err(Refusal::RefundWindowClosed));
     let stage = &cinema.stages[0];
     assert_eq!(
-        appraise(&stage.show, other, None, None, true, stage.now, stage.version).unwrap().credit.amount,
+        appraise(&stage.state, other, None, None, true, stage.now, stage.version).unwrap().credit.amount,
         1_000
     );
 }
@@ -263,12 +274,12 @@ fn run_story(story: &[(u8, u8, usize, usize)]) {
             0..=2 => known.extend(cinema.exchange(id, show, &[seat])),
             3 | 4 => cinema.pay(id),
             5 | 6 => cinema.reconcile(show, action == 5),
-            7 => drop(cinema.stage(id.show()).cancel(id, Some(&[seat]), false)),
+            7 => drop(cinema.stage(id.journal()).cancel(id, Some(&[seat]), false)),
             _ => cinema.pass(300),
         }
     }
     let (charged, refunded) = cinema.finish();
-    let reservations = cinema.stages.iter().flat_map(|stage| stage.show.reservations.values());
+    let reservations = cinema.stages.iter().flat_map(|stage| stage.state.sales.reservations.values());
     let sold: i64 =
         reservations.filter(|r| r.status == ReservationStatus::Paid).map(|r| r.total_minor()).sum();
     assert_eq!(charged - refunded, sold);

@@ -4,7 +4,9 @@ use proptest::prelude::*;
 use types::{GiftCodeId, Money, RedemptionId};
 
 use super::*;
-use crate::book::{Book, BookCommand, BookEvent, CodeDigest, Debit, Issue, PaidWith, VoucherUse, Worth};
+use crate::gift_book::{
+    BookCommand, BookEvent, CodeDigest, Debit, GiftBook, Issue, PaidWith, VoucherUse, Worth,
+};
 use crate::vouchers::{Discount, DiscountType, RedemptionStatus, VoucherCommand};
 
 const HALF: Discount = Discount { kind: DiscountType::Percent, value: 50 };
@@ -18,22 +20,20 @@ fn record(event: BookEvent) -> CommandRecord {
 
 /// A book with one card and one voucher, which is valid for an hour.
 pub(super) struct TestBook {
-    pub(super) stage: Stage,
+    pub(super) stage: Stage<GiftBook>,
     card: GiftCodeId,
     pub(super) voucher: GiftCodeId,
 }
 
 impl TestBook {
     pub(super) fn new() -> Self {
-        let Created { cinema, home, currency, .. } = facts();
-        let mut stage = Stage::new();
-        stage.journal = vec![vec![record(BookEvent::Opened { cinema, home, currency })]];
-        stage.show = Show::fold(None, 1, &stage.journal[0]).unwrap().unwrap();
+        let mut stage = Stage::book(&facts());
+        let GiftBook { cinema, currency, .. } = stage.state;
         let mut issue = |n: u8, worth| {
             let (id, key) =
                 (GiftCodeId::new(cinema.book(), start(), n.into()), Key { id: [n; 16], body: [n; 16] });
             let issue = Issue { id, digest: CodeDigest([n; 16]), key, currency, worth };
-            stage.execute(Command::Book(Box::new(BookCommand::Issue(issue))));
+            stage.execute(BookCommand::Issue(issue));
             id
         };
         let card = issue(1, Worth::GiftCard { amount: BALANCE, paid_with: PaidWith::Cash });
@@ -43,11 +43,11 @@ impl TestBook {
     }
 
     pub(super) fn send(&mut self, command: BookCommand) {
-        self.stage.execute(Command::Book(Box::new(command)));
+        self.stage.execute(command);
     }
 
-    pub(super) fn state(&self) -> &Book {
-        self.stage.show.book.as_ref().unwrap()
+    pub(super) fn state(&self) -> &GiftBook {
+        &self.stage.state
     }
 
     /// Executes a command, and journals its result in the show, as the service does.
@@ -65,16 +65,16 @@ impl TestBook {
             }
             BookCommand::PutBack { refund, .. } => {
                 let failed = (!book.refunds.contains_key(&refund)).then(|| "refused".into());
-                show.execute(Command::SettleRefund { refund, failed })
+                show.execute(SalesCommand::SettleRefund { refund, failed })
             }
             BookCommand::Redeem { redemption, .. } => {
-                show.execute(Command::Voucher(match book.uses.get(&redemption) {
+                show.execute(ShowCommand::Voucher(match book.uses.get(&redemption) {
                     Some(VoucherUse::Taken(_)) => VoucherCommand::Apply(redemption),
                     _ => VoucherCommand::Drop(redemption),
                 }))
             }
             BookCommand::Release { redemption } | BookCommand::Restore { redemption } => {
-                show.execute(Command::Voucher(VoucherCommand::Return(redemption)))
+                show.execute(ShowCommand::Voucher(VoucherCommand::Return(redemption)))
             }
             BookCommand::Issue(_) | BookCommand::Block { .. } | BookCommand::Reverse { .. } => {
                 unreachable!("shows do not send them")
@@ -83,8 +83,8 @@ impl TestBook {
     }
 
     fn request(&self, show: &mut Stage, reservation: ReservationId) -> Option<BookCommand> {
-        let (id, voucher) = (RedemptionId::new(show.show.id(), show.now, show.chance()), self.voucher);
-        refused(show.execute(Command::Voucher(VoucherCommand::Request {
+        let (id, voucher) = (RedemptionId::new(show.state.id(), show.now, show.chance()), self.voucher);
+        refused(show.execute(ShowCommand::Voucher(VoucherCommand::Request {
             id,
             reservation,
             voucher,
@@ -101,25 +101,25 @@ impl TestBook {
 
     fn pay(&self, show: &mut Stage, reservation: ReservationId) -> Option<BookCommand> {
         let payment = show.start_payment(reservation, Method::GiftCard).ok()?;
-        let amount = show.show.plan.money(show.show.payments[&payment].amount);
+        let amount = show.state.plan.money(show.state.sales.payments[&payment].amount);
         Some(BookCommand::Take { payment, card: self.card, amount })
     }
 }
 
 /// The commands with which a new leader settles all that is open.
 fn reconcile(stage: &mut Stage) -> Vec<BookCommand> {
-    let due = stage.show.redemptions.iter().filter(|(_, redemption)| redemption.due_at().is_some());
+    let due = stage.state.redemptions.iter().filter(|(_, redemption)| redemption.due_at().is_some());
     let due: Vec<RedemptionId> = due.map(|(id, _)| *id).collect();
     for id in &due {
-        stage.execute(Command::Voucher(VoucherCommand::Drop(*id)));
+        stage.execute(ShowCommand::Voucher(VoucherCommand::Drop(*id)));
     }
-    let show = &stage.show;
+    let show = &stage.state;
     let payments =
-        show.payments.values().filter(|p| p.is_open()).map(|p| BookCommand::Cancel { payment: p.id });
-    let refunds = show.refunds.values().filter(|r| r.is_open());
+        show.sales.payments.values().filter(|p| p.is_open()).map(|p| BookCommand::Cancel { payment: p.id });
+    let refunds = show.sales.refunds.values().filter(|r| r.is_open());
     let refunds = refunds.map(|r| BookCommand::PutBack {
         refund: r.id,
-        payment: show.payment_of(&r).id,
+        payment: show.sales.payment_of(&r).id,
         amount: r.amount,
     });
     due.into_iter()
@@ -136,7 +136,7 @@ proptest! {
         let mut sent: [Vec<BookCommand>; 2] = Default::default();
         for (step, which, pick) in steps {
             let (show, sent) = (&mut shows[which], &mut sent[which]);
-            let live: Vec<ReservationId> = show.show.reservations.values().filter(|r| r.is_live()).map(|r| r.id).collect();
+            let live: Vec<ReservationId> = show.state.sales.reservations.values().filter(|r| r.is_live()).map(|r| r.id).collect();
             let held = live.get(pick % live.len().max(1)).copied();
             let old = sent.get(pick % sent.len().max(1)).copied();
             match (step, held, old) {
@@ -151,7 +151,7 @@ proptest! {
                 (11..=13, _, Some(_)) => book.answer(show, sent[sent.len() - 1]),
                 _ => drop(show.reserve(UserId::new(), &[["A3", "A4", "B1", "B2"][pick % 4]])),
             }
-            prop_assert!(Claim::all_of(&show.show).iter().all(|claim| claim.holds(book.state())));
+            prop_assert!(Claim::all_of(&show.journal_state()).iter().all(|claim| claim.holds(book.state())));
         }
         let (mut kept, mut discounted) = (0, 0);
         for (show, sent) in shows.iter_mut().zip(sent) {
@@ -160,7 +160,7 @@ proptest! {
             }
             prop_assert!(reconcile(show).is_empty());
             prop_assert_eq!(faults(show), []);
-            for held in show.show.reservations.values() {
+            for held in show.state.sales.reservations.values() {
                 kept += if held.status == ReservationStatus::Paid { held.total_minor() } else { 0 };
                 discounted += held.seats.iter().filter(|line| line.discount > 0).count() as i64;
             }
@@ -209,7 +209,7 @@ fn a_use_stays_with_its_seat() {
     let payment = show.start_payment(held, Method::Card).unwrap();
     show.settle(payment, Outcome::Completed);
     let (moves, reason) = (vec![("B1".into(), "B4".into())], "broken".into());
-    show.execute(Command::MoveSeats(MoveSeats {
+    show.execute(ShowCommand::MoveSeats(MoveSeats {
         reservation: held,
         moves,
         reason,
@@ -217,10 +217,13 @@ fn a_use_stays_with_its_seat() {
         by_staff: true,
         chance: 7,
     }));
-    let status = |show: &Stage| show.show.redemptions.values().next().unwrap().status;
+    let status = |show: &Stage| show.state.redemptions.values().next().unwrap().status;
     assert_eq!(status(&show), RedemptionStatus::Applied { seat: 7 });
     show.cancel(held, Some(&["B4"]), true).unwrap();
-    assert_eq!((status(&show), show.show.payments[&payment].refunded), (RedemptionStatus::Returning, 750));
+    assert_eq!(
+        (status(&show), show.state.sales.payments[&payment].refunded),
+        (RedemptionStatus::Returning, 750)
+    );
     assert_eq!(faults(&show), []);
 }
 
@@ -228,13 +231,13 @@ fn a_use_stays_with_its_seat() {
 fn the_refund_window_applies_to_a_free_seat_after_all_money_was_refunded() {
     let (voucher, mut show) = (TestBook::new().voucher, Stage::new());
     let reservation = show.reserve(UserId::new(), &["A3", "B1"]).unwrap();
-    let (id, discount) = (RedemptionId::new(show.show.id(), show.now, 1), Discount { value: 100, ..HALF });
-    show.execute(Command::Voucher(VoucherCommand::Request { id, reservation, voucher, discount }));
-    show.execute(Command::Voucher(VoucherCommand::Apply(id)));
+    let (id, discount) = (RedemptionId::new(show.state.id(), show.now, 1), Discount { value: 100, ..HALF });
+    show.execute(ShowCommand::Voucher(VoucherCommand::Request { id, reservation, voucher, discount }));
+    show.execute(ShowCommand::Voucher(VoucherCommand::Apply(id)));
     let payment = show.start_payment(reservation, Method::Card).unwrap();
     show.settle(payment, Outcome::Completed);
     show.cancel(reservation, Some(&["A3"]), false).unwrap();
-    assert_eq!(show.show.payments[&payment].status, PaymentStatus::Refunded);
+    assert_eq!(show.state.sales.payments[&payment].status, PaymentStatus::Refunded);
     show.pass(48 * 3_600);
     assert_eq!(show.cancel(reservation, None, false), Err(Refusal::RefundWindowClosed));
 }
@@ -249,7 +252,7 @@ fn a_late_payment_does_not_restore_a_discount_whose_use_was_returned() {
     show.settle(payment, Outcome::Failed { reason: "timeout".into(), declined: false });
     show.pass(700);
     show.settle(payment, Outcome::Completed);
-    assert!(show.show.payments[&payment].unclaimed);
+    assert!(show.state.sales.payments[&payment].unclaimed);
 }
 
 #[test]
@@ -258,7 +261,7 @@ fn the_checks_find_a_payment_that_the_book_lacks_or_has_twice() {
     let held = show.reserve(UserId::new(), &["A3"]).unwrap();
     let payment = show.start_payment(held, Method::GiftCard).unwrap();
     show.settle(payment, Outcome::Completed);
-    assert!(!Claim::all_of(&show.show)[0].holds(book.state()));
+    assert!(!Claim::all_of(&show.journal_state())[0].holds(book.state()));
     // The second event is impossible, and also makes the balance of the fold wrong.
     for expected in [0, 2] {
         book.stage.append(record(BookEvent::Taken { payment, card: book.card, amount: 1_000 }));
@@ -271,25 +274,25 @@ fn a_payment_with_another_cinemas_card_needs_version_3_and_keeps_its_book() {
     let mut book = TestBook::new();
     let mut show = Stage::of(Created { cinema: types::CinemaId::new(&facts().home), ..facts() });
     let reservation = show.reserve(UserId::new(), &["A3"]).unwrap();
-    let (id, token) = (PaymentId::new(show.show.id(), show.now, 1), Some(book.card.to_string()));
+    let (id, token) = (PaymentId::new(show.state.id(), show.now, 1), Some(book.card.to_string()));
     let start = StartPayment { id, reservation, method: Method::GiftCard, token, limit: None, chance: 2 };
-    let command = Command::StartPayment(start);
+    let command = SalesCommand::StartPayment(start).into();
     let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
-    let too_early = crate::decide_at(&show.show, &request, show.now, 2);
+    let too_early = decide_at(&show.state, &request, show.now, 2);
     assert!(matches!(too_early, Decision::Refuse(Refusal::UpgradeNotFinished)));
 
     show.submit(request);
-    let amount = show.show.plan.money(show.show.payments[&id].amount);
+    let amount = show.state.plan.money(show.state.sales.payments[&id].amount);
     book.answer(&mut show, BookCommand::Take { payment: id, card: book.card, amount });
     show.cancel(reservation, None, true).unwrap();
     for command in reconcile(&mut show) {
         book.answer(&mut show, command);
     }
-    let restored = Show::from_snapshot(&show.show.to_snapshot()).unwrap();
+    let restored = JournalState::restored(&show.state.snapshot()).unwrap();
     let [(of, claims)] = &Vec::from_iter(Claim::by_book(&restored))[..] else { panic!("one book") };
-    assert_eq!((*of, claims.len()), (book.card.show(), 2));
+    assert_eq!((*of, claims.len()), (book.card.book(), 2));
     assert!(claims.iter().all(|claim| claim.holds(book.state())));
-    assert_eq!(restored.movements(0).map(|moved| moved.book).collect::<Vec<_>>(), [Some(*of); 2]);
+    assert_eq!(restored.movements(0).iter().map(|moved| moved.book).collect::<Vec<_>>(), [Some(*of); 2]);
     assert_eq!(book.state().codes[&book.card].left, BALANCE);
     assert_eq!(faults(&show), []);
 }
@@ -297,13 +300,13 @@ fn a_payment_with_another_cinemas_card_needs_version_3_and_keeps_its_book() {
 #[test]
 fn a_payment_with_the_cinemas_own_card_is_written_as_in_version_2() {
     let book = TestBook::new();
-    let mut show = Stage::of(Created { cinema: book.stage.show.plan.facts.cinema, ..facts() });
+    let mut show = Stage::of(Created { cinema: book.stage.state.cinema, ..facts() });
     let reservation = show.reserve(UserId::new(), &["A3"]).unwrap();
-    let (id, token) = (PaymentId::new(show.show.id(), show.now, 1), Some(book.card.to_string()));
+    let (id, token) = (PaymentId::new(show.state.id(), show.now, 1), Some(book.card.to_string()));
     let start = StartPayment { id, reservation, method: Method::GiftCard, token, limit: None, chance: 2 };
-    show.execute(Command::StartPayment(start));
+    show.execute(SalesCommand::StartPayment(start));
     assert_eq!(show.journal.last().unwrap()[0].events[0].facts().version, 2);
-    assert_eq!(show.show.book_of(&show.show.payments[&id]), book.card.show());
+    assert_eq!(show.state.sales.book_of(&show.state.sales.payments[&id]), book.card.book());
 }
 
 #[test]

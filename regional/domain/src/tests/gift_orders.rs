@@ -3,42 +3,37 @@
 use types::{GiftCodeId, PaymentId, ReservationId, UserId};
 
 use super::faults;
-use crate::baskets::day_facts;
-use crate::book::{BookCommand, BookEvent, CodeDigest};
+use crate::gift_book::{BookCommand, CardCommand, CodeDigest, OrderedCard};
 use crate::gift_orders::{Card, GiftCommand, Milestone, NewOrder, Work};
 use crate::movements::MovementKind;
 use crate::testing::{Stage, facts, refused, start};
+use crate::work::Job;
 use crate::{
-    Claim, Command, Contact, Created, Dispute, DisputeStatus, Event, Method, Obstacle, Outcome, Refusal, Show,
+    Aggregate, Claim, Contact, Day, Dispute, DisputeStatus, GiftBook, Method, Obstacle, Outcome, Refusal,
 };
 
 struct Shop {
-    day: Stage,
-    book: Stage,
+    day: Stage<Day>,
+    book: Stage<GiftBook>,
     buyer: UserId,
 }
 
 impl Shop {
     fn new() -> Self {
-        let Created { cinema, home, currency, .. } = facts();
-        let day =
-            day_facts(cinema.day(jiff::civil::date(2027, 3, 1)), home.clone(), cinema, currency, start());
-        let mut book = Stage::new();
-        book.journal[0][1].events = vec![Event::Book(Box::new(BookEvent::Opened { cinema, home, currency }))];
-        book.show = Show::fold(None, 1, &book.journal[0]).unwrap().unwrap();
-        Self { day: Stage::of(day), book, buyer: UserId::new() }
+        let show = facts();
+        Self { day: Stage::day(&show), book: Stage::book(&show), buyer: UserId::new() }
     }
 
     fn order(&mut self, number: u8) -> Result<(ReservationId, Card), Refusal> {
-        let id = ReservationId::new(self.day.show.id(), start(), number.into());
+        let id = ReservationId::new(self.day.state.id(), start(), number.into());
         let card = Card {
-            id: GiftCodeId::new(self.book.show.id(), start(), number.into()),
+            id: GiftCodeId::new(self.book.state.id(), start(), number.into()),
             digest: CodeDigest([number; 16]),
-            amount: self.day.show.plan.money(2_500),
+            amount: self.day.state.sales.money(2_500),
         };
         let (reference, sealed) = ("GIFT".into(), Contact::new([0; 6], b"sealed"));
         let new = NewOrder { id, reference, customer: self.buyer, origin: None, card, seller: None, sealed };
-        refused(self.day.execute(GiftCommand::Order(Box::new(new)).into())).map(|()| (id, card))
+        refused(self.day.execute(GiftCommand::Order(Box::new(new)))).map(|()| (id, card))
     }
 
     fn buy(&mut self) -> (ReservationId, Card, PaymentId) {
@@ -49,7 +44,7 @@ impl Shop {
         // The first attempt ends between the two journals.
         for _ in 0..2 {
             assert_eq!(self.work(), [Work::Issue(card)]);
-            self.book.execute(GiftCommand::Issue { order, card }.into());
+            self.book.execute(CardCommand::Gift(OrderedCard::Issue { order, card }));
         }
         self.reach(order, Milestone::Issued);
         assert_eq!(self.work(), [Work::Mail]);
@@ -58,31 +53,30 @@ impl Shop {
     }
 
     fn reach(&mut self, order: ReservationId, milestone: Milestone) {
-        self.day.execute(GiftCommand::Reach { order, milestone }.into());
+        self.day.execute(GiftCommand::Reach { order, milestone });
     }
 
     fn refund(&mut self, order: ReservationId) -> Result<(), Refusal> {
         let refund = self.day.refund_id();
-        refused(self.day.execute(GiftCommand::Refund { order, refund }.into()))
+        refused(self.day.execute(GiftCommand::Refund { order, refund }))
     }
 
     fn agrees(&self) -> bool {
-        Claim::all_of(&self.day.show).iter().all(|claim| claim.holds(self.book.show.book.as_ref().unwrap()))
+        Claim::all_of(&self.day.journal_state()).iter().all(|claim| claim.holds(&self.book.state))
     }
 
-    /// What new leaders of both journals would find. Also checks the journals.
+    /// What a new leader of the day would find. Also checks both journals.
     fn work(&mut self) -> Vec<Work> {
-        for stage in [&mut self.day, &mut self.book] {
-            stage.restore_from_snapshot();
-            assert!(stage.equals_replay());
-            assert_eq!(faults(stage), []);
-        }
+        self.day.restore_from_snapshot();
+        self.book.restore_from_snapshot();
+        assert!(self.day.equals_replay() && self.book.equals_replay());
+        assert_eq!([faults(&self.day), faults(&self.book)].concat(), []);
         assert!(self.agrees());
-        self.day.show.gift_work().chain(self.book.show.gift_work()).map(|(_, work)| work).collect()
+        self.day.state.gift_work().map(|(_, work)| work).collect()
     }
 
     fn money(&self) -> Vec<(MovementKind, i64)> {
-        let all = self.day.show.movements(0).chain(self.book.show.movements(0));
+        let all = self.day.state.sales.movements(0).chain(self.book.state.movements(0));
         all.map(|moved| (moved.kind, moved.amount.amount)).collect()
     }
 }
@@ -92,17 +86,20 @@ fn a_gift_card_is_issued_once_and_refunded_once_and_is_no_revenue() {
     let mut shop = Shop::new();
     let (order, card, _) = shop.buy();
     assert_eq!(shop.work(), []);
-    shop.book.execute(Command::Book(Box::new(BookCommand::Reverse { id: card.id })));
+    assert_eq!(shop.book.jobs(), []);
+    shop.book.execute(BookCommand::Reverse { id: card.id });
     for _ in 0..2 {
-        assert!(shop.work().contains(&Work::Repay(card.id)));
+        shop.work();
+        assert_eq!(shop.book.jobs(), [Job::GiftReversal(card.id, order)]);
         shop.refund(order).unwrap();
     }
-    shop.book.execute(GiftCommand::Repaid(card.id).into());
-    shop.book.execute(GiftCommand::Issue { order, card }.into());
+    shop.book.execute(CardCommand::Gift(OrderedCard::Repaid(card.id)));
+    shop.book.execute(CardCommand::Gift(OrderedCard::Issue { order, card }));
     assert_eq!(shop.work(), [Work::MailRefund]);
+    assert_eq!(shop.book.jobs(), []);
     assert_eq!(shop.money(), [(MovementKind::GiftCardSale, 2_500), (MovementKind::GiftCardSale, -2_500)]);
-    assert_eq!(shop.day.show.line_movements(0).count(), 0);
-    let receipts = shop.day.show.receipts_of(shop.day.reservation(order));
+    assert_eq!(shop.day.state.sales.line_movements(0).count(), 0);
+    let receipts = shop.day.state.sales.receipts_of(shop.day.reservation(order));
     let stated: Vec<_> =
         receipts.iter().map(|one| (one.heading.title.as_str(), one.breakdown.total())).collect();
     assert_eq!(stated, [("Gift card", 2_500), ("Gift card", -2_500)]);
@@ -124,8 +121,9 @@ fn money_for_an_expired_gift_order_goes_back() {
     shop.day.settle(payment, Outcome::Failed { reason: "timeout".into(), declined: false });
     shop.day.pass(3_600);
     shop.day.settle(payment, Outcome::Completed);
-    assert_eq!((shop.work(), shop.day.show.payments[&payment].refunded), (Vec::new(), 2_500));
-    shop.book.execute(GiftCommand::Issue { order, card }.into());
+    assert_eq!((shop.work(), shop.day.state.sales.payments[&payment].refunded), (Vec::new(), 2_500));
+    assert_eq!(shop.book.jobs(), []);
+    shop.book.execute(CardCommand::Gift(OrderedCard::Issue { order, card }));
     assert!(!shop.agrees());
 }
 
@@ -135,6 +133,7 @@ fn a_dispute_blocks_the_gift_card_and_prevents_a_second_repayment() {
     let (order, card, payment) = shop.buy();
     shop.day.settle(payment, Outcome::Disputed(Dispute { status: DisputeStatus::Open, charged_back: 0 }));
     assert_eq!(shop.work(), [Work::Block(card.id)]);
+    assert_eq!(shop.book.jobs(), []);
     shop.refund(order).unwrap_err();
     shop.day.settle(payment, Outcome::Disputed(Dispute { status: DisputeStatus::Lost, charged_back: 2_500 }));
     shop.refund(order).unwrap();

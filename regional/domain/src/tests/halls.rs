@@ -39,7 +39,8 @@ fn free(mut change: ChangeHall) -> ChangeHall {
 
 impl Stage {
     pub(super) fn move_to(&mut self, change: ChangeHall) -> Result<(), Refusal> {
-        let command = Command::ChangeHall(Box::new(ChangeHall { chance: self.chance(), ..change }));
+        let command =
+            ShowCommand::ChangeHall(Box::new(ChangeHall { chance: self.chance(), ..change })).into();
         refused(self.submit(CommandRequest {
             command,
             by: Some(UserId::new()),
@@ -50,7 +51,7 @@ impl Stage {
     }
 
     fn seat_names(&self, id: ReservationId) -> Vec<&str> {
-        self.reservation(id).seats.iter().map(|line| self.show.plan.place(line.seat).name).collect()
+        self.reservation(id).seats.iter().map(|line| self.state.plan.place(line.seat).name).collect()
     }
 
     fn assert_sound(&mut self) {
@@ -81,8 +82,8 @@ fn free_seating_counts_wheelchair_places_apart_and_sells_none_twice() {
     stage.change(first, &[ANY_PLACE; 3]).unwrap();
     assert_eq!(stage.seat_names(first), ["#1", "#2", "#3"]);
     assert_eq!(stage.change(first, &[ANY_PLACE; 7]), Err(Refusal::NotEnoughSeats { free: 6 }));
-    assert_eq!(stage.show.counts(), [4, 4, 0, 0]);
-    assert_eq!(Event::Created(Box::new(stage.show.plan.facts.clone())).facts().version, 3);
+    assert_eq!(stage.state.counts(), [4, 4, 0, 0]);
+    assert_eq!(Event::Created(Box::new(stage.state.plan.facts.clone())).facts().version, 3);
     stage.assert_sound();
 }
 
@@ -101,23 +102,23 @@ fn a_move_keeps_groups_prices_holds_and_tickets() {
     assert_eq!(stage.seat_names(pair), ["B2", "B1"]);
     assert_eq!(stage.seat_names(family), ["A4", "A5", "A6"]);
     assert_eq!(stage.seat_names(held), ["A1", "A2"]);
-    assert_eq!((stage.show.counts(), stage.reservation(family).total_minor()), ([0, 2, 5, 0], total));
-    assert_eq!(stage.execute(Command::ChangeHall(Box::new(other))), Decision::Already);
-    assert!(stage.show.plan.facts.prices.iter().all(|price| price.seat_type != SeatType::Premium));
+    assert_eq!((stage.state.counts(), stage.reservation(family).total_minor()), ([0, 2, 5, 0], total));
+    assert_eq!(stage.execute(ShowCommand::ChangeHall(Box::new(other))), Decision::Already);
+    assert!(stage.state.plan.facts.prices.iter().all(|price| price.seat_type != SeatType::Premium));
 
     stage.settle(paying, Outcome::Completed);
     assert_eq!(stage.seat("A1"), SeatStatus::Sold);
     let scan =
-        |nonce: &str| Command::CheckIn(CheckIn { ticket, nonce: nonce.into(), at: None, force: false });
+        |nonce: &str| ShowCommand::CheckIn(CheckIn { ticket, nonce: nonce.into(), at: None, force: false });
     assert!(matches!(stage.execute(scan("1")), Decision::Do(_)));
     assert!(matches!(stage.execute(scan("2")), Decision::Refuse(Refusal::AlreadyAdmitted { .. })));
-    assert_eq!(stage.show.plan.place(stage.show.ticket(ticket).unwrap().1.seat).name, "A4");
+    assert_eq!(stage.state.plan.place(stage.state.sales.ticket(ticket).unwrap().1.seat).name, "A4");
     stage.cancel(family, Some(&["A6"]), false).unwrap();
 
     // The tiers would refund nothing this late.
     stage.pass(24 * 3600 - 60);
     stage.cancel(pair, None, false).unwrap();
-    assert_eq!(stage.show.paid_minor(stage.reservation(pair)), 0);
+    assert_eq!(stage.state.sales.paid_minor(stage.reservation(pair)), 0);
     stage.assert_sound();
 }
 
@@ -133,7 +134,7 @@ fn who_does_not_fit_is_canceled_only_with_consent() {
     stage.move_to(ChangeHall { cancel: vec![held, wheelchair, paid], ..small }).unwrap();
     assert_eq!(stage.seat_names(paid), ["A1", "A2"]);
     assert_eq!(stage.reservation(held).status, ReservationStatus::Canceled);
-    assert_eq!(stage.show.payments[&payment].refunded, 1_000);
+    assert_eq!(stage.state.sales.payments[&payment].refunded, 1_000);
     stage.assert_sound();
 }
 
@@ -146,7 +147,7 @@ fn a_late_payment_cannot_take_a_seat_of_the_old_hall() {
     stage.pass(700);
     stage.move_to(hall(&["ssss"])).unwrap();
     stage.settle(payment, Outcome::Completed);
-    assert_eq!((stage.show.counts(), stage.show.payments[&payment].refunded), ([4, 0, 0, 0], 1_000));
+    assert_eq!((stage.state.counts(), stage.state.sales.payments[&payment].refunded), ([4, 0, 0, 0], 1_000));
     stage.assert_sound();
 }
 
@@ -155,14 +156,17 @@ fn a_new_layout_disturbs_only_those_whose_seats_are_gone() {
     let mut stage = Stage::new();
     let (stays, _) = stage.buy(UserId::new(), &["A3"]);
     let (moves, _) = stage.buy(UserId::new(), &["B3", "B4"]);
-    stage.execute(Command::Block { seats: vec!["B1".into()], reason: "broken".into() });
+    stage.execute(ShowCommand::Block { seats: vec!["B1".into()], reason: "broken".into() });
     let mut layout = hall(&["wcss", "ppp"]);
-    layout.hall = ShowHall { layout_version: 2, ..stage.show.plan.hall() };
+    layout.hall = ShowHall { layout_version: 2, ..stage.state.plan.hall() };
     stage.move_to(layout).unwrap();
     assert_eq!((stage.seat_names(stays), stage.seat_names(moves)), (vec!["A3"], vec!["B2", "B3"]));
     assert_eq!(stage.seat("B1"), SeatStatus::Blocked);
     let events = &stage.journal.last().unwrap()[0].events;
-    assert_eq!(events.iter().filter(|event| event.facts().causes_notices).count(), 1);
+    assert_eq!(
+        events.iter().filter(|event| matches!(event, Event::Reseated { is_unnoticed: false, .. })).count(),
+        1
+    );
     stage.assert_sound();
 }
 
@@ -173,7 +177,7 @@ fn a_full_hall_is_packed_so_that_groups_stay_together() {
     stage.move_to(hall(&["sss", "ssss"])).unwrap();
     for group in groups {
         let seats: Vec<u32> = stage.reservation(group).seats.iter().map(|line| line.seat).collect();
-        assert!(stage.show.plan.are_together(&seats), "{:?}", stage.seat_names(group));
+        assert!(stage.state.plan.are_together(&seats), "{:?}", stage.seat_names(group));
     }
 }
 
@@ -228,30 +232,30 @@ proptest! {
                 }
                 if step == 1 {
                     stage.cancel(id, Some(&[&seat]), false).unwrap();
-                    stage.execute(Command::Block { seats: vec![seat], reason: "broken".into() });
+                    stage.execute(ShowCommand::Block { seats: vec![seat], reason: "broken".into() });
                 }
             }
             let mut change = hall(&rows.iter().map(String::as_str).collect::<Vec<_>>());
             if is_same {
-                let present = stage.show.plan.hall();
+                let present = stage.state.plan.hall();
                 (change.hall.id, change.hall.layout_version) = (present.id, present.layout_version + 1);
             }
-            change.cancel = stage.show.reservations.keys().collect();
+            change.cancel = stage.state.sales.reservations.keys().collect();
             stage.move_to(if is_free { free(change) } else { change }).unwrap();
-            let plan = &stage.show.plan;
+            let plan = &stage.state.plan;
             for event in &stage.journal.last().unwrap()[0].events {
                 let Event::Reseated { moves, .. } = event else { continue };
                 let is_for_wheelchair = |seat: &u32| plan.place(*seat).kind == SeatType::Accessible;
                 prop_assert!(moves.iter().all(|(old, new)| is_for_wheelchair(old) == is_for_wheelchair(new)));
                 let seats: Vec<u32> = moves.iter().map(|(_, new)| *new).collect();
-                prop_assert_eq!(crate::seating::no_companion_alone(&stage.show, &seats), Ok(()));
+                prop_assert_eq!(crate::show::seating::no_companion_alone(&stage.state, &seats), Ok(()));
             }
             prop_assert!(plan.present().all(|seat| plan.price(seat, "adult").is_some()));
             stage.assert_sound();
         }
-        stage.execute(Command::CancelShow { reason: "x".into() });
-        stage.execute(Command::CancelRest { limit: 100, chance: 900_000_000 });
-        prop_assert!(stage.show.reservations.values().all(|order| stage.show.paid_minor(&order) == 0));
+        stage.execute(ShowCommand::CancelShow { reason: "x".into() });
+        stage.execute(ShowCommand::CancelRest { limit: 100, chance: 900_000_000 });
+        prop_assert!(stage.state.sales.reservations.values().all(|order| stage.state.sales.paid_minor(&order) == 0));
         stage.assert_sound();
     }
 }

@@ -4,8 +4,8 @@ use types::{GiftCodeId, Money};
 
 use super::gift_codes::TestBook;
 use super::*;
-use crate::book::{BookCommand, CodeDigest};
-use crate::imports::{Barcode, CardImport, OldCard, OldSale, OldTicket, Placement, Unplaced, place};
+use crate::gift_book::{BookCommand, CardImport, CodeDigest, GiftBookCommand, OldCard};
+use crate::imports::{Barcode, OldSale, OldTicket, Placement, Unplaced, place};
 
 pub(super) const FORMAT_1_IMPORTS: &str = include_str!("format_1_imports.jsonl");
 
@@ -16,7 +16,7 @@ fn sale(stage: &mut Stage, tickets: &[(&str, &str)]) -> OldSale {
         category: Some("CHILD".into()),
     };
     OldSale {
-        id: ReservationId::new(stage.show.id(), stage.now, stage.chance()),
+        id: ReservationId::new(stage.state.id(), stage.now, stage.chance()),
         reference: "REF".into(),
         contact: None,
         details: None,
@@ -26,7 +26,7 @@ fn sale(stage: &mut Stage, tickets: &[(&str, &str)]) -> OldSale {
 
 pub(super) fn import(stage: &mut Stage, tickets: &[(&str, &str)]) -> (ReservationId, Decision) {
     let (sale, chance) = (sale(stage, tickets), stage.chance());
-    (sale.id, stage.execute(Command::ImportTickets { sales: [sale].into(), chance }))
+    (sale.id, stage.execute(ShowCommand::ImportTickets { sales: [sale].into(), chance }))
 }
 
 /// The seat that the barcode admits to.
@@ -41,10 +41,10 @@ fn imported_tickets_take_seats_and_leave_no_trace_in_the_books() {
     let (order, _) = import(&mut stage, &file);
     stage.pass(3_600);
     assert_eq!((stage.seat("B1"), stage.reservation(order).total_minor()), (SeatStatus::Sold, 0));
-    assert_eq!(stage.show.category(stage.reservation(order).seats[0].category), "child");
+    assert_eq!(stage.state.sales.category(stage.reservation(order).seats[0].category), "child");
     assert!(stage.reserve(UserId::new(), &["B2"]).is_err());
     assert!(check_confirmation(stage.reservation(order), true).is_err());
-    assert!(exchange::appraise(&stage.show, order, None, None, true, stage.now, stage.version).is_err());
+    assert!(exchange::appraise(&stage.state, order, None, None, true, stage.now, stage.version).is_err());
 
     stage.cancel(order, Some(&["B2"]), true).unwrap();
     stage.restore_from_snapshot();
@@ -54,11 +54,11 @@ fn imported_tickets_take_seats_and_leave_no_trace_in_the_books() {
         (SeatStatus::Free, Err(Refusal::TicketCanceled))
     );
 
-    stage.execute(Command::CancelShow { reason: "flood".into() });
-    stage.execute(Command::CancelRest { limit: 10, chance: 7 });
+    stage.execute(ShowCommand::CancelShow { reason: "flood".into() });
+    stage.execute(ShowCommand::CancelRest { limit: 10, chance: 7 });
     assert_eq!(scan(&mut stage, "42", "b"), Err(Refusal::TicketCanceled));
-    assert!(!stage.show.is_being_canceled());
-    assert_eq!((stage.show.receipts_issued(), stage.show.movements(0).count()), (0, 0));
+    assert!(!stage.state.is_being_canceled());
+    assert_eq!((stage.state.sales.receipts_issued(), stage.state.sales.movements(0).count()), (0, 0));
     assert!(stage.equals_replay());
     assert_eq!(faults(&stage), []);
 }
@@ -70,7 +70,7 @@ fn a_shared_barcode_admits_once_for_each_ticket_also_after_a_change_of_seats() {
     let (moves, chance) = (vec![("B2".into(), "B4".into())], stage.chance());
     let moved =
         MoveSeats { reservation, moves, reason: "x".into(), blocks_old: false, by_staff: true, chance };
-    refused(stage.execute(Command::MoveSeats(moved))).unwrap();
+    refused(stage.execute(ShowCommand::MoveSeats(moved))).unwrap();
     assert_eq!(import(&mut stage, &[("AB12", "B2"), ("AB12", "B1")]).1, Decision::Already);
     for (nonce, seat) in [("a", "B1"), ("a", "B1"), ("b", "B4")] {
         assert_eq!(scan(&mut stage, "ab 12", nonce).unwrap(), seat);
@@ -83,7 +83,7 @@ fn a_shared_barcode_admits_once_for_each_ticket_also_after_a_change_of_seats() {
 fn a_ticket_that_cannot_have_its_seat_is_refused_with_the_reason() {
     let mut stage = Stage::new();
     stage.reserve(UserId::new(), &["A3"]).unwrap();
-    stage.execute(Command::Block { seats: vec!["A4".into()], reason: "broken".into() });
+    stage.execute(ShowCommand::Block { seats: vec!["A4".into()], reason: "broken".into() });
     import(&mut stage, &[("1", "B1")]);
     let rows = [("1", "B2"), ("2", "A3"), ("3", "A4"), ("4", "Z9"), ("5", ""), ("6", "B3"), ("7", "B3")];
     let sales = [sale(&mut stage, &rows)];
@@ -91,7 +91,7 @@ fn a_ticket_that_cannot_have_its_seat_is_refused_with_the_reason() {
     let refusals = [OtherSeat("B1".into()), SeatTaken, SeatBlocked, UnknownSeat, NoSeat];
     let mut expected = Vec::from(refusals.map(Placement::Refused));
     expected.extend([Placement::New { seat: 6 }, Placement::Refused(SeatTwice)]);
-    assert_eq!(place(&stage.show, &sales), expected);
+    assert_eq!(place(&stage.state, &sales), expected);
 
     stage.version = 2;
     assert_eq!(import(&mut stage, &[("6", "B3")]).1, Decision::Refuse(Refusal::UpgradeNotFinished));
@@ -103,7 +103,7 @@ fn free_seating_takes_any_general_place() {
     let rows = [("1", ""), ("1", ""), ("2", "Z9"), ("3", ""), ("4", ""), ("5", ""), ("6", "")];
     import(&mut stage, &rows);
     let sales = [sale(&mut stage, &rows)];
-    let placed = place(&stage.show, &sales);
+    let placed = place(&stage.state, &sales);
     assert!(placed[..6].iter().all(|placement| matches!(placement, Placement::Known(_))), "{placed:?}");
     assert_eq!(placed[6], Placement::Refused(Unplaced::SoldOut));
 }
@@ -111,7 +111,7 @@ fn free_seating_takes_any_general_place() {
 #[test]
 fn a_later_import_corrects_a_card_only_until_it_is_used() {
     let mut book = TestBook::new();
-    let (journal, currency) = (book.stage.show.id(), facts().currency);
+    let (journal, currency) = (book.stage.state.id(), facts().currency);
     let card = |chance: u32, pin: u8, balance| OldCard {
         id: GiftCodeId::new(journal, start(), chance),
         number: CodeDigest([7; 16]),
@@ -119,10 +119,10 @@ fn a_later_import_corrects_a_card_only_until_it_is_used() {
         currency,
         balance,
     };
-    let (first, sales) = (card(10, 7, 2_500), book.stage.show.movements(0).count());
-    book.stage.execute(Command::ImportCards(vec![first, card(11, 8, 100)]));
+    let (first, sales) = (card(10, 7, 2_500), book.stage.state.movements(0).count());
+    book.stage.execute(GiftBookCommand::Import(vec![first, card(11, 8, 100)]));
     assert_eq!(book.state().import_of(&card(12, 8, 2_000)), CardImport::Corrects { was: 2_500 });
-    book.stage.execute(Command::ImportCards(vec![card(12, 8, 2_000)]));
+    book.stage.execute(GiftBookCommand::Import(vec![card(12, 8, 2_000)]));
     assert!(book.state().find_imported(first.digest).is_none(), "the code alone no longer pays");
     book.send(BookCommand::Reverse { id: first.id });
 
@@ -133,8 +133,11 @@ fn a_later_import_corrects_a_card_only_until_it_is_used() {
         [(2_000, CardImport::Same), (2_500, CardImport::InUse { imported: 2_000, left: 500 })]
     {
         assert_eq!(book.state().import_of(&card(13, 8, balance)), outcome);
-        assert_eq!(book.stage.execute(Command::ImportCards(vec![card(13, 8, balance)])), Decision::Already);
+        assert_eq!(
+            book.stage.execute(GiftBookCommand::Import(vec![card(13, 8, balance)])),
+            Decision::Already
+        );
     }
-    assert_eq!(book.stage.show.movements(0).count(), sales);
+    assert_eq!(book.stage.state.movements(0).count(), sales);
     assert_eq!(faults(&book.stage), []);
 }

@@ -7,7 +7,7 @@ use crate::Obstacle;
 pub(super) const FORMAT_1_COUNTER: &str = include_str!("format_1_counter.jsonl");
 
 fn at(stage: &Stage, minutes_after_start: i64) -> Timestamp {
-    stage.show.starts_at + SignedDuration::from_mins(minutes_after_start)
+    stage.state.starts_at + SignedDuration::from_mins(minutes_after_start)
 }
 
 fn go_to(stage: &mut Stage, minutes_after_start: i64) {
@@ -20,7 +20,7 @@ fn by_staff(stage: &mut Stage, seats: &[&str]) -> Result<ReservationId, Refusal>
 }
 
 fn keep(stage: &mut Stage, reservation: ReservationId, by_staff: bool) -> Result<(), Refusal> {
-    refused(stage.execute(Command::KeepForCounter { reservation, by_staff, is_only_way: false }))
+    refused(stage.execute(ShowCommand::KeepForCounter { reservation, by_staff, is_only_way: false }))
 }
 
 fn by_telephone(stage: &mut Stage, seats: &[&str]) -> ReservationId {
@@ -32,14 +32,14 @@ fn by_telephone(stage: &mut Stage, seats: &[&str]) -> ReservationId {
 #[test]
 fn a_delay_and_a_kept_reservation_in_format_1_still_fold() {
     let show = folded(FORMAT_1_COUNTER);
-    assert!(show.reservations.values().next().unwrap().waits_for_counter());
-    assert_eq!((show.delay_min, show.next_deadline()), (15, "2027-03-02T11:45:00Z".parse().ok()));
+    assert!(show.sales.reservations.values().next().unwrap().waits_for_counter());
+    assert_eq!((show.delay_min, show.sales.next_deadline()), (15, "2027-03-02T11:45:00Z".parse().ok()));
 }
 
 #[test]
 fn staff_sell_a_show_of_the_first_release_until_its_film_ends() {
     let mut stage = Stage::new();
-    (stage.show, stage.version) = (folded(FORMAT_1.lines().next().unwrap()), 1);
+    (stage.state, stage.version) = (folded(FORMAT_1.lines().next().unwrap()), 1);
     go_to(&mut stage, 102);
     let id = by_staff(&mut stage, &["A3"]).unwrap();
     stage.start_payment(id, Method::Cash).unwrap();
@@ -53,14 +53,14 @@ fn staff_sell_a_show_of_the_first_release_until_its_film_ends() {
 fn a_delay_moves_the_ends_of_sale_and_not_the_start() {
     let mut stage = Stage::new();
     go_to(&mut stage, 5);
-    refused(stage.execute(Command::Delay { minutes: 20 })).unwrap();
-    assert_eq!(stage.execute(Command::Delay { minutes: 20 }), Decision::Already);
-    assert_eq!(stage.show.starts_at, facts().starts_at);
-    let ends = [SalesChannel::Online, SalesChannel::Counter].map(|channel| stage.show.sale_ends_at(channel));
+    refused(stage.execute(ShowCommand::Delay { minutes: 20 })).unwrap();
+    assert_eq!(stage.execute(ShowCommand::Delay { minutes: 20 }), Decision::Already);
+    assert_eq!(stage.state.starts_at, facts().starts_at);
+    let ends = [SalesChannel::Online, SalesChannel::Counter].map(|channel| stage.state.sale_ends_at(channel));
     assert_eq!(ends, [at(&stage, 20), at(&stage, 123)]);
     go_to(&mut stage, 123);
     assert_eq!(
-        refused(stage.execute(Command::Delay { minutes: 30 })),
+        refused(stage.execute(ShowCommand::Delay { minutes: 30 })),
         Err(Refusal::WrongState(Obstacle::ShowOver))
     );
 }
@@ -105,13 +105,16 @@ fn the_deadline_follows_the_start_but_ends_no_pending_payment() {
     let id = by_telephone(&mut stage, &["A3"]);
     let payment = stage.start_payment(id, Method::Card).unwrap();
     let after_a_hold = stage.now + SignedDuration::from_mins(10);
-    assert_eq!(steps::payment_deadline(&stage.show, &stage.show.payments[&payment]), after_a_hold);
+    assert_eq!(
+        work::payment_deadline(&stage.state.sales, &stage.state.sales.payments[&payment]),
+        after_a_hold
+    );
     let starts_at = Some(at(&stage, 60));
-    stage.execute(Command::ChangeShow(ChangeShow { starts_at, ..ChangeShow::default() }));
-    assert_eq!(stage.show.next_deadline(), None);
+    stage.execute(ShowCommand::ChangeShow(ChangeShow { starts_at, ..ChangeShow::default() }));
+    assert_eq!(stage.state.sales.next_deadline(), None);
     stage.settle(payment, Outcome::Failed { reason: "declined".into(), declined: true });
-    assert_eq!(stage.show.next_deadline(), Some(at(&stage, -30)));
+    assert_eq!(stage.state.sales.next_deadline(), Some(at(&stage, -30)));
     let starts_at = Some(stage.now + SignedDuration::from_mins(20));
-    stage.execute(Command::ChangeShow(ChangeShow { starts_at, ..ChangeShow::default() }));
-    assert_eq!(stage.show.next_deadline(), Some(after_a_hold));
+    stage.execute(ShowCommand::ChangeShow(ChangeShow { starts_at, ..ChangeShow::default() }));
+    assert_eq!(stage.state.sales.next_deadline(), Some(after_a_hold));
 }

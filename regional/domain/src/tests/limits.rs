@@ -41,7 +41,8 @@ fn a_change_by_staff_above_the_limit_records_the_employee() {
     let id = stage.reserve(UserId::new(), &["B1"]).unwrap();
     let seats = ["B1", "B3", "A3"].map(|s| (s.to_owned(), None)).to_vec();
     let mut change = |by_staff| {
-        let command = Command::ChangeSeats(ChangeSeats { reservation: id, seats: seats.clone(), by_staff });
+        let command =
+            ShowCommand::ChangeSeats(ChangeSeats { reservation: id, seats: seats.clone(), by_staff }).into();
         refused(stage.submit(CommandRequest { command, by: Some(bob), key: None, trace: None, from: None }))
     };
     assert_eq!(change(false).unwrap_err(), Refusal::SeatLimit { limit: 2 });
@@ -72,7 +73,7 @@ fn one_address_has_as_many_seats_as_ten_customers() {
     let mut facts = rules::hall(6, 8);
     facts.rules.max_seats_per_customer = Some(2);
     let mut stage = Stage::of(facts);
-    let names: Vec<String> = stage.show.plan.places().map(|place| place.name.to_owned()).collect();
+    let names: Vec<String> = stage.state.plan.places().map(|place| place.name.to_owned()).collect();
     for pair in names[..20].chunks(2) {
         stage.reserve_with(from(1, &[&pair[0], &pair[1]])).unwrap();
     }
@@ -86,7 +87,7 @@ fn one_address_has_as_many_seats_as_ten_customers() {
     assert_eq!(stage.reservation(staff).waivers[0].rule, Rule::AddressLimit);
     stage.change(moved, &[&names[23], &names[24]]).unwrap();
     // A change to equally many seats is allowed. Canceled seats make room for others at the address.
-    let first = stage.show.reservations.keys().next().unwrap();
+    let first = stage.state.sales.reservations.keys().next().unwrap();
     assert_eq!(stage.change(first, &[&names[0], &names[25]]), Ok(()), "not more seats than before");
     stage.cancel(staff, None, true).unwrap();
     stage.cancel(first, Some(&[&names[25]]), false).unwrap();
@@ -185,13 +186,13 @@ fn several_accounts_at_one_address_cannot_hold_the_same_seats_for_ever() {
     let (held, refusal) = by_turns(&mut stage, |stage| stage.reserve_with(from(1, &["B1", "B2"])));
     assert!(held <= SignedDuration::from_secs(3 * 600), "{held}");
     let Refusal::HoldLimit { until, seats } = refusal else { panic!("{refusal:?}") };
-    assert_eq!((seats, until), (vec!["B1".to_owned(), "B2".to_owned()], stage.now + stage.show.plan.hold()));
+    assert_eq!((seats, until), (vec!["B1".to_owned(), "B2".to_owned()], stage.now + stage.state.plan.hold()));
     // A neighbour behind the same address gets any other seat, also by a request for the best ones.
     let neighbour = stage.reserve_with(from(1, &["B3"])).unwrap();
     let premium = SeatSelection::Best { count: 1, kind: Some(SeatType::Premium), category: None };
     let best = Wanted { customer: Some(UserId::new()), origin: Some(Origin(1)), ..Wanted::new(premium) };
     let best = stage.reserve_with(best).unwrap();
-    let seat = stage.show.plan.seat("B4").unwrap();
+    let seat = stage.state.plan.seat("B4").unwrap();
     assert_eq!(stage.reservation(best).seats[0].seat, seat);
     // Nor does a change of seats lead around the rule.
     let refusal = stage.change(neighbour, &["B1"]).unwrap_err();
@@ -220,7 +221,7 @@ fn a_change_of_seats_does_not_hide_that_they_are_held_by_turns() {
 #[test]
 fn one_address_holds_half_of_the_hall_at_most_and_then_others_there_must_pay_first() {
     let mut stage = Stage::of(rules::hall(4, 5));
-    let names: Vec<String> = stage.show.plan.places().map(|place| place.name.to_owned()).collect();
+    let names: Vec<String> = stage.state.plan.places().map(|place| place.name.to_owned()).collect();
     let seats = |range: std::ops::Range<usize>| names[range].iter().map(String::as_str).collect::<Vec<_>>();
     let first = stage.reserve_with(from(1, &seats(0..4))).unwrap();
     stage.reserve_with(from(1, &seats(4..10))).unwrap();
@@ -251,7 +252,7 @@ fn sale_has_a_beginning_and_an_end() {
     stage.now = start() - SignedDuration::from_secs(1);
     let refusal = stage.reserve(UserId::new(), &["A3"]).unwrap_err();
     assert_eq!(refusal, Refusal::NotOnSale("the sale has not begun"));
-    stage.now = stage.show.plan.facts.starts_at;
+    stage.now = stage.state.plan.facts.starts_at;
     let refusal = stage.reserve(UserId::new(), &["A3"]).unwrap_err();
     assert_eq!(refusal, Refusal::NotOnSale("the show has begun"));
 }

@@ -63,15 +63,15 @@ fn goodwill(stage: &mut Stage, payment: PaymentId, amount: i64) -> RefundId {
 
 fn cancel_items(stage: &mut Stage, reservation: ReservationId, food: &[(&str, u32)]) -> Result<(), Refusal> {
     let refund = stage.refund_id();
-    refused(stage.execute(Command::CancelItems(CancelItems { reservation, items: items(food), refund })))
+    refused(stage.execute(SalesCommand::CancelItems(CancelItems { reservation, items: items(food), refund })))
 }
 
 fn kept(stage: &Stage, id: ReservationId) -> i64 {
-    stage.show.paid_minor(stage.reservation(id))
+    stage.state.sales.paid_minor(stage.reservation(id))
 }
 
 fn last_receipt(stage: &Stage, id: ReservationId) -> Vec<Row> {
-    let receipt = stage.show.receipts_of(stage.reservation(id)).pop().unwrap();
+    let receipt = stage.state.sales.receipts_of(stage.reservation(id)).pop().unwrap();
     receipt.breakdown.lines.iter().map(|line| (line.kind, line.quantity, line.gross, line.tax)).collect()
 }
 
@@ -79,7 +79,8 @@ fn last_receipt(stage: &Stage, id: ReservationId) -> Vec<Row> {
 fn remains(stage: &Stage) -> BTreeMap<String, i64> {
     assert!(faults(stage).is_empty(), "{:?}", faults(stage));
     let mut sums = BTreeMap::<String, i64>::new();
-    let receipts = stage.show.reservations.values().flat_map(|order| stage.show.receipts_of(&order));
+    let receipts =
+        stage.state.sales.reservations.values().flat_map(|order| stage.state.sales.receipts_of(&order));
     for line in receipts.flat_map(|receipt| receipt.breakdown.lines) {
         let figures = [("quantity", line.quantity), ("gross", line.gross), ("tax", line.tax)];
         for (name, figure) in
@@ -97,12 +98,12 @@ fn move_seat(stage: &mut Stage, reservation: ReservationId, from: &str, to: &str
     let (moves, chance) = (vec![(from.to_owned(), to.to_owned())], stage.chance());
     let command =
         MoveSeats { reservation, moves, reason: "broken".into(), blocks_old: false, by_staff: true, chance };
-    refused(stage.execute(Command::MoveSeats(command))).unwrap();
+    refused(stage.execute(ShowCommand::MoveSeats(command))).unwrap();
 }
 
 /// Exchanges one seat for another of the same show. Returns the new reservation.
 fn exchange(stage: &mut Stage, old: ReservationId, from: &str, to: &str) -> ReservationId {
-    let id = ReservationId::new(stage.show.id(), stage.now, stage.chance());
+    let id = ReservationId::new(stage.state.id(), stage.now, stage.chance());
     let reserve = Reserve {
         id,
         reference: "NEW".into(),
@@ -116,13 +117,14 @@ fn exchange(stage: &mut Stage, old: ReservationId, from: &str, to: &str) -> Rese
         or_for_guest: None,
     };
     let trade_in =
-        appraise(&stage.show, old, Some(&[from.to_owned()]), None, false, stage.now, stage.version).ok();
-    let started = stage.execute(Command::Exchange(Box::new(ExchangeCommand::Start { reserve, trade_in })));
+        appraise(&stage.state, old, Some(&[from.to_owned()]), None, false, stage.now, stage.version).ok();
+    let started =
+        stage.execute(ShowCommand::Exchange(Box::new(ExchangeCommand::Start { reserve, trade_in })));
     let Decision::Do(events) = started else { panic!("{started:?}") };
-    assert_eq!(new_total(&stage.show, &events), stage.reservation(id).total_minor());
-    if let Some(take) = stage.show.take_for(payment_id(id)) {
+    assert_eq!(new_total(&stage.state.sales, &events), stage.reservation(id).total_minor());
+    if let Some(take) = stage.state.take_for(payment_id(id)) {
         let take = ExchangeCommand::Take(take, stage.refund_id());
-        stage.execute(Command::Exchange(Box::new(take)));
+        stage.execute(ShowCommand::Exchange(Box::new(take)));
         stage.settle(payment_id(id), Outcome::Completed);
     }
     id
@@ -160,9 +162,9 @@ fn staff_cancel_an_item_at_its_own_rate_and_it_cannot_be_handed_out() {
     assert_eq!(last_receipt(&stage, id), [(LineKind::Item, -2, -1_000, -159)]);
     cancel_items(&mut stage, id, &[("beer", 1)]).unwrap();
     assert_eq!(last_receipt(&stage, id), [(LineKind::Item, -1, -500, -80)]);
-    assert_eq!(stage.show.receipts_of(stage.reservation(id))[2].kind, ReceiptKind::Cancellation);
+    assert_eq!(stage.state.sales.receipts_of(stage.reservation(id))[2].kind, ReceiptKind::Cancellation);
     assert_eq!((kept(&stage, id), stage.reservation(id).total_minor()), (2_000, 2_000));
-    let handout = refused(stage.execute(Command::HandOutItems { reservation: id }));
+    let handout = refused(stage.execute(ShowCommand::HandOutItems { reservation: id }));
     assert_eq!(handout, Err(Refusal::WrongState(Obstacle::NoItems)));
     stage.cancel(id, None, false).unwrap();
     assert_eq!(remains(&stage), BTreeMap::new());
@@ -175,15 +177,16 @@ fn only_a_colleague_cancels_items_and_only_paid_ones_that_were_not_handed_out() 
     stage.order_items(held, &[("beer", 1)]).unwrap();
     assert_eq!(cancel_items(&mut stage, held, &[("beer", 1)]), Err(Refusal::WrongState(Obstacle::NotPaid)));
     let (reservation, payment) = buy(&mut stage, &["B1"], &[("beer", 2)]);
-    let command = Command::CancelItems(CancelItems {
+    let command = SalesCommand::CancelItems(CancelItems {
         reservation,
         items: items(&[("beer", 1)]),
         refund: stage.refund_id(),
-    });
+    })
+    .into();
     let by = stage.reservation(reservation).customer;
     let own = stage.submit(CommandRequest { command, by, key: None, trace: None, from: None });
     assert_eq!(refused(own), Err(Refusal::OwnOrder));
-    stage.execute(Command::HandOutItems { reservation });
+    stage.execute(ShowCommand::HandOutItems { reservation });
     assert!(matches!(cancel_items(&mut stage, reservation, &[("beer", 1)]), Err(Refusal::WrongState(_))));
     for tax in [80, 80] {
         stage.refund(payment, None, named(&[], &[("beer", 1)])).unwrap();
@@ -222,7 +225,7 @@ fn a_named_seat_is_refunded_before_its_fee_and_never_beyond_both() {
     assert_eq!(for_seat("B3", None), Err(Refusal::UnknownSeats(vec!["B3".into()])));
     for_seat("B1", Some(1_520)).unwrap();
     assert_eq!(last_receipt(&stage, id), [(LineKind::Ticket, 0, -1_500, -98), (LineKind::Fee, 0, -20, -3)]);
-    let lines = stage.show.lines_of(stage.reservation(id));
+    let lines = stage.state.sales.lines_of(stage.reservation(id));
     let lines: Vec<_> = lines.iter().map(|line| (line.code, line.seat, line.paid, line.left)).collect();
     let expected = [
         ("adult", Some(4), 1_500, 0),
@@ -243,8 +246,8 @@ fn a_line_follows_its_seat_also_to_one_that_the_order_had_before() {
     move_seat(&mut stage, id, "B2", "B1");
     stage.cancel(id, Some(&["B1"]), true).unwrap();
     assert_eq!(last_receipt(&stage, id), [(LineKind::Ticket, -1, -1_100, -72), (LineKind::Fee, -1, -50, -8)]);
-    stage.execute(Command::CancelShow { reason: "no power".into() });
-    stage.execute(Command::CancelRest { limit: 9, chance: 77 });
+    stage.execute(ShowCommand::CancelShow { reason: "no power".into() });
+    stage.execute(ShowCommand::CancelRest { limit: 9, chance: 77 });
     assert_eq!(remains(&stage), BTreeMap::new());
 }
 
@@ -271,11 +274,12 @@ fn a_refund_of_owed_money_belongs_to_no_line_again() {
     let mut stage = bar();
     let (id, payment) = buy(&mut stage, &["B1", "B2"], &[]);
     let failed = stage.refund(payment, None, named(&["B1"], &[])).unwrap();
-    stage.execute(Command::SettleRefund { refund: failed, failed: Some("no".into()) });
+    stage.execute(SalesCommand::SettleRefund { refund: failed, failed: Some("no".into()) });
     let early = stage.refund(payment, None, named(&["B2"], &[]));
     assert_eq!(early, Err(Refusal::WrongState(Obstacle::MoneyOwed)));
     goodwill(&mut stage, payment, 1_100);
-    let left: Vec<i64> = stage.show.lines_of(stage.reservation(id)).iter().map(|line| line.left).collect();
+    let left: Vec<i64> =
+        stage.state.sales.lines_of(stage.reservation(id)).iter().map(|line| line.left).collect();
     assert_eq!(left, [0, 900]);
 }
 
@@ -304,7 +308,10 @@ fn the_total_after_a_cancellation_is_what_was_paid_for_the_rest() {
         let (id, _) = buy(&mut stage, &["B1", "B2"], &[]);
         stage.cancel(id, Some(&[seat]), false).unwrap();
         let order = stage.reservation(id);
-        assert_eq!([kept(&stage, id), order.total_minor(), stage.show.breakdown(order).total()], [rest; 3]);
+        assert_eq!(
+            [kept(&stage, id), order.total_minor(), stage.state.sales.breakdown(order).total()],
+            [rest; 3]
+        );
     }
 }
 
@@ -316,10 +323,10 @@ fn an_exchange_at_an_equal_price_costs_nothing() {
         let first = exchange(&mut stage, old, "B2", "B3");
         let second = exchange(&mut stage, old, "B1", "B4");
         let third = exchange(&mut stage, first, "B3", "B1");
-        assert_eq!(stage.show.refunds.len(), 0, "{price}");
+        assert_eq!(stage.state.sales.refunds.len(), 0, "{price}");
         assert_eq!(
             kept(&stage, second) + kept(&stage, third),
-            stage.show.payments[&payment].amount,
+            stage.state.sales.payments[&payment].amount,
             "{price}"
         );
         for id in [second, third] {
@@ -327,7 +334,11 @@ fn an_exchange_at_an_equal_price_costs_nothing() {
             assert_eq!((stage.reservation(id).status, gross - tax), (ReservationStatus::Paid, price));
             stage.cancel(id, None, false).unwrap();
             let order = stage.reservation(id);
-            assert_eq!([order.total_minor(), stage.show.breakdown(order).total()], [gross; 2], "{price}");
+            assert_eq!(
+                [order.total_minor(), stage.state.sales.breakdown(order).total()],
+                [gross; 2],
+                "{price}"
+            );
         }
         assert_eq!(remains(&stage), BTreeMap::new());
     }
@@ -338,7 +349,7 @@ fn an_exchange_never_passes_a_difference_in_price_off_as_tax() {
     let mut stage = new_york(999);
     let (old, _) = buy(&mut stage, &["B1"], &[]);
     let dearer = exchange(&mut stage, old, "B1", "A3");
-    assert_eq!(stage.show.due_minor(stage.reservation(dearer)), 1);
+    assert_eq!(stage.state.sales.due_minor(stage.reservation(dearer)), 1);
 }
 
 #[test]
@@ -351,14 +362,14 @@ fn until_version_3_refunds_name_no_lines_and_such_orders_still_end_at_zero() {
     stage.cancel(id, Some(&["B1"]), false).unwrap();
     goodwill(&mut stage, payment, 1_000);
     assert_eq!(last_receipt(&stage, id), [(LineKind::Refund, 0, -1_000, -82)]);
-    let before = stage.show.clone();
+    let before = stage.state.clone();
 
     stage.version = 3;
     stage.cancel(id, Some(&["B2"]), false).unwrap();
-    assert_eq!(before.paid_minor(&before.reservations[&id]) - kept(&stage, id), 1_633 - 428);
+    assert_eq!(before.sales.paid_minor(&before.sales.reservations[&id]) - kept(&stage, id), 1_633 - 428);
     assert_eq!(
-        stage.show.receipts_of(stage.reservation(id))[..3],
-        before.receipts_of(&before.reservations[&id])
+        stage.state.sales.receipts_of(stage.reservation(id))[..3],
+        before.sales.receipts_of(&before.sales.reservations[&id])
     );
     // A leader that has not learned of the new version yet.
     stage.version = 2;
@@ -397,12 +408,12 @@ fn whatever_happened_to_an_order_a_canceled_show_leaves_nothing_of_it() {
                 _ => stage.cancel(id, Some(&["B2"]), true).unwrap(),
             }
             rest /= count;
-            let lines = stage.show.lines_of(stage.reservation(id));
+            let lines = stage.state.sales.lines_of(stage.reservation(id));
             assert!(lines.iter().all(|line| (0..=line.paid).contains(&line.left)), "{lines:?}");
             assert_eq!(lines.iter().map(|line| line.left).sum::<i64>(), kept(&stage, id));
         }
-        stage.execute(Command::CancelShow { reason: "no power".into() });
-        stage.execute(Command::CancelRest { limit: 9, chance: 77 });
+        stage.execute(ShowCommand::CancelShow { reason: "no power".into() });
+        stage.execute(ShowCommand::CancelRest { limit: 9, chance: 77 });
         assert_eq!((kept(&stage, id), remains(&stage)), (0, BTreeMap::new()), "{currency}, order {order}");
     }
 }

@@ -24,7 +24,6 @@ use proptest::strategy::Strategy;
 use proptest::test_runner::{Config, RngAlgorithm, TestCaseError, TestError, TestRng, TestRunner};
 
 use super::*;
-use pictures::whole;
 use run::{Run, Tally};
 use story::{Facts, Step, stories, stories_of_money};
 
@@ -158,7 +157,7 @@ fn run_case(facts: &Facts, steps: &[Step], tally: &mut Tally) -> Result<(), Stri
 }
 
 /// The independent reader finds no fault in the journal, and it folds to the live state.
-fn is_sound(stage: &Stage) -> Result<(), String> {
+fn is_sound<A: Staged>(stage: &Stage<A>) -> Result<(), String> {
     let stored: Vec<_> = stage.journal.iter().map(|groups| encode(groups)).collect();
     let second = ledger::check_stored(stored.iter().cloned());
     if !second.is_empty() {
@@ -167,17 +166,17 @@ fn is_sound(stage: &Stage) -> Result<(), String> {
     folds_to_the_live_state(stage, &stored)
 }
 
-fn folds_to_the_live_state(stage: &Stage, entries: &[Vec<u8>]) -> Result<(), String> {
+fn folds_to_the_live_state<A: Staged>(stage: &Stage<A>, entries: &[Vec<u8>]) -> Result<(), String> {
     let mut again = None;
     for (seq, (groups, bytes)) in (1..).zip(stage.journal.iter().zip(entries)) {
         let stored = decode(FORMAT, bytes).map_err(|why| format!("entry {seq}: {why}"))?;
         if &stored != groups || encode(&stored) != *bytes {
             return Err(format!("entry {seq} is not what was written: {stored:?}"));
         }
-        again = Show::fold(again, seq, &stored)?;
+        again = A::fold(again, seq, &stored)?;
     }
     let again = again.ok_or("no show")?;
-    let (again, live) = (whole(&again), whole(&stage.show));
+    let (again, live) = (format!("{again:?}"), format!("{:?}", stage.state));
     if again == live { Ok(()) } else { Err(format!("the fold\n{again}\nis not the live state\n{live}")) }
 }
 

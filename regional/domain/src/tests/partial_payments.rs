@@ -7,9 +7,9 @@ fn partly_paid() -> (Stage, ReservationId) {
     let mut stage = Stage::new();
     let reservation = stage.reserve(UserId::new(), &["A3", "A4"]).unwrap();
     let chance = stage.chance();
-    let id = PaymentId::new(stage.show.id(), stage.now, chance);
+    let id = PaymentId::new(stage.state.id(), stage.now, chance);
     let (method, token) = (Method::GiftCard, Some("card".to_owned()));
-    stage.execute(Command::StartPayment(StartPayment {
+    stage.execute(SalesCommand::StartPayment(StartPayment {
         id,
         reservation,
         method,
@@ -23,13 +23,16 @@ fn partly_paid() -> (Stage, ReservationId) {
 
 /// The amount of each payment, and what is refunded of it.
 fn amounts(stage: &Stage) -> Vec<(i64, i64)> {
-    stage.show.payments.values().map(|payment| (payment.amount, payment.refunded)).collect()
+    stage.state.sales.payments.values().map(|payment| (payment.amount, payment.refunded)).collect()
 }
 
 #[test]
 fn the_last_payment_issues_the_tickets_and_is_refunded_first() {
     let (mut stage, id) = partly_paid();
-    assert_eq!((stage.seat("A3"), stage.show.due_minor(stage.reservation(id))), (SeatStatus::Held, 800));
+    assert_eq!(
+        (stage.seat("A3"), stage.state.sales.due_minor(stage.reservation(id))),
+        (SeatStatus::Held, 800)
+    );
     let rest = stage.start_payment(id, Method::Card).unwrap();
     stage.settle(rest, Outcome::Completed);
     assert_eq!(stage.seat("A3"), SeatStatus::Sold);
@@ -59,12 +62,12 @@ fn a_rest_below_the_minimum_is_raised_once_from_the_partial_payments() {
         let (mut stage, reservation) = partly_paid();
         for _ in 0..2 {
             let refund = stage.refund_id();
-            stage.execute(Command::RaiseDue { reservation, minimum, refund });
+            stage.execute(ShowCommand::RaiseDue { reservation, minimum, refund });
         }
         let rest = stage.start_payment(reservation, Method::Card).unwrap();
         stage.settle(rest, Outcome::Completed);
         let refund = stage.refund_id();
-        assert!(refused(stage.execute(Command::RaiseDue { reservation, minimum, refund })).is_err());
+        assert!(refused(stage.execute(ShowCommand::RaiseDue { reservation, minimum, refund })).is_err());
         assert_eq!(amounts(&stage), [(1_200, refunded), (800 + refunded, 0)]);
         assert_eq!((stage.seat("A3"), faults(&stage)), (SeatStatus::Sold, vec![]));
     }

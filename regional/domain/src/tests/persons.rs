@@ -17,7 +17,7 @@ fn accounts<const N: usize>() -> [UserId; N] {
 }
 
 fn link(stage: &mut Stage, account: UserId, others: &[UserId]) -> Decision {
-    stage.execute(Command::LinkAccounts { account, others: others.to_vec() })
+    stage.execute(ShowCommand::LinkAccounts { account, others: others.to_vec() })
 }
 
 fn hold(stage: &mut Stage, customer: UserId, network: u64, seats: usize) -> ReservationId {
@@ -30,7 +30,7 @@ fn for_caller(stage: &mut Stage, seats: usize) -> ReservationId {
 }
 
 fn keep(stage: &mut Stage, reservation: ReservationId, by_staff: bool) -> Result<(), Refusal> {
-    refused(stage.execute(Command::KeepForCounter { reservation, by_staff, is_only_way: false }))
+    refused(stage.execute(ShowCommand::KeepForCounter { reservation, by_staff, is_only_way: false }))
 }
 
 fn reserve(stage: &mut Stage, customer: UserId, network: u64, seats: usize) -> Result<(), Refusal> {
@@ -41,7 +41,7 @@ fn reserve(stage: &mut Stage, customer: UserId, network: u64, seats: usize) -> R
 fn join(stage: &mut Stage, customer: UserId, network: u64, seats: u8) -> Result<(), Refusal> {
     let (wish, origin) = (Wish { seats, wheelchair: false }, Some(Origin(network)));
     let application = Application { customer, wish, origin, reference: "WAIT".into(), chance: 1 };
-    refused(stage.execute(Command::Waiting(WaitingCommand::Join(application))))
+    refused(stage.execute(ShowCommand::Waiting(WaitingCommand::Join(application))))
 }
 
 #[test]
@@ -58,7 +58,7 @@ fn holds_do_not_come_back_as_offers() {
     for id in holds {
         stage.cancel(id, None, false).unwrap();
     }
-    assert_eq!((stage.show.counts()[0], faults(&stage)), (50, vec![]));
+    assert_eq!((stage.state.counts()[0], faults(&stage)), (50, vec![]));
 }
 
 #[test]
@@ -70,7 +70,7 @@ fn a_person_has_one_entry_and_five_turns() {
         link(&mut stage, pair[1], &pair[..1]);
         join(&mut stage, pair[0], 1, 2).unwrap();
         assert_eq!(join(&mut stage, pair[1], 2, 2), Err(Refusal::WrongState(Obstacle::AlreadyWaiting)));
-        stage.execute(Command::Waiting(WaitingCommand::Leave(pair[0])));
+        stage.execute(ShowCommand::Waiting(WaitingCommand::Leave(pair[0])));
     }
     stage.restore_from_snapshot();
     assert_eq!(link(&mut stage, guests[2], &guests), Decision::Already);
@@ -87,10 +87,10 @@ fn a_network_gets_offers_for_half_of_the_hall_and_more_as_it_pays() {
     }
     join(&mut stage, other, 2, 3).unwrap();
     stage.cancel(all, None, true).unwrap();
-    assert_eq!([1, 2].map(|network| stage.show.seats_from(Some(Origin(network)))), [50, 3]);
-    let offer = stage.show.of_customer(Some(crowd[0])).next().unwrap().id;
+    assert_eq!([1, 2].map(|network| stage.state.sales.seats_from(Some(Origin(network)))), [50, 3]);
+    let offer = stage.state.sales.of_customer(Some(crowd[0])).next().unwrap().id;
     stage.start_payment(offer, Method::Cash).unwrap();
-    assert_eq!([5, 6].map(|place| stage.show.seats_of(Some(crowd[place]))), [10, 0]);
+    assert_eq!([5, 6].map(|place| stage.state.sales.seats_of(Some(crowd[place]))), [10, 0]);
     assert_eq!(faults(&stage), []);
 }
 
@@ -113,7 +113,7 @@ fn a_person_keeps_ten_seats_in_all_ways_together() {
     stage.cancel(most, None, true).unwrap();
     assert_eq!(reserve(&mut stage, second, 2, 3), too_many);
     reserve(&mut stage, second, 2, 2).unwrap();
-    let offer = stage.show.of_origin(Some(Origin(1))).next().unwrap().id;
+    let offer = stage.state.sales.of_origin(Some(Origin(1))).next().unwrap().id;
     keep(&mut stage, offer, false).unwrap();
 }
 
@@ -156,7 +156,7 @@ fn a_release_frees_only_unpaid_seats() {
     let (mut stage, erased) = (hall(None), UserId::new());
     for reservation in [stage.buy(erased, &["A1"]).0, stage.reserve(erased, &["A2"]).unwrap()] {
         let refund = stage.refund_id();
-        stage.execute(Command::Release { reservation, refund });
+        stage.execute(ShowCommand::Release { reservation, refund });
     }
     assert_eq!([stage.seat("A1"), stage.seat("A2")], [SeatStatus::Sold, SeatStatus::Free]);
     assert_eq!(faults(&stage), []);

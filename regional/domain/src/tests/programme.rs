@@ -12,7 +12,7 @@ fn patch(details: DetailsPatch) -> ChangeShow {
 }
 
 fn change(stage: &mut Stage, change: ChangeShow) -> Result<(), Refusal> {
-    let (command, by) = (Command::ChangeShow(change), Some(UserId::new()));
+    let (command, by) = (ShowCommand::ChangeShow(change).into(), Some(UserId::new()));
     refused(stage.submit(CommandRequest { command, by, key: None, trace: None, from: None }))
 }
 
@@ -31,8 +31,8 @@ fn sells(stage: &Stage, minutes: i64) -> [bool; 3] {
     let customer = Wanted { customer: Some(UserId::new()), ..seat() };
     let partner = Wanted { origin: Some(Origin(1)), ..seat() };
     [customer, partner, Wanted { staff: Some(UserId::new()), ..seat() }].map(|wanted| {
-        let mut copy = Stage::of(Created { rows: facts().rows, ..stage.show.plan.facts.clone() });
-        copy.now = copy.show.starts_at + SignedDuration::from_mins(minutes);
+        let mut copy = Stage::of(Created { rows: facts().rows, ..stage.state.plan.facts.clone() });
+        copy.now = copy.state.starts_at + SignedDuration::from_mins(minutes);
         copy.reserve_with(wanted).is_ok()
     })
 }
@@ -56,8 +56,8 @@ fn each_channel_sells_until_its_end_and_none_beyond_the_film() {
         [-61, -60, 132, 133].map(|at| sells(&stage, at)),
         [[true; 3], [true, false, true], [true, false, false], [false; 3]]
     );
-    let starts_at = stage.show.starts_at;
-    assert_eq!(stage.show.plan.facts.hall_free_at(starts_at), starts_at + SignedDuration::from_mins(153));
+    let starts_at = stage.state.starts_at;
+    assert_eq!(stage.state.plan.facts.hall_free_at(starts_at), starts_at + SignedDuration::from_mins(153));
 }
 
 #[test]
@@ -91,7 +91,7 @@ fn a_change_needs_the_present_revision_unless_it_is_in_effect() {
         ..ChangeShow::default()
     };
     stage.buy(UserId::new(), &["A3"]);
-    stage.execute(Command::CorrectFacts(CorrectableFacts {
+    stage.execute(ShowCommand::CorrectFacts(CorrectableFacts {
         title: Some("Oz".into()),
         ..CorrectableFacts::default()
     }));
@@ -102,13 +102,13 @@ fn a_change_needs_the_present_revision_unless_it_is_in_effect() {
 #[test]
 fn corrections_leave_an_own_length_and_a_new_film_alone() {
     let mut stage = Stage::new();
-    let read_from = Some((stage.show.plan.facts.movie, stage.show.plan.facts.hall));
+    let read_from = Some((stage.state.plan.facts.movie, stage.state.plan.facts.hall));
     change(&mut stage, ChangeShow { own_runtime_min: Some(150), ..other_film() }).unwrap();
     for wanted in [
         CorrectableFacts { runtime_min: Some(80), ..CorrectableFacts::default() },
         CorrectableFacts { title: Some("Oz".into()), read_from, ..CorrectableFacts::default() },
     ] {
-        assert_eq!(stage.execute(Command::CorrectFacts(wanted)), Decision::Already);
+        assert_eq!(stage.execute(ShowCommand::CorrectFacts(wanted)), Decision::Already);
     }
 }
 
@@ -130,7 +130,7 @@ fn the_format_is_one_of_the_attributes() {
     ] {
         let details = DetailsPatch { format, attributes: attributes.map(texts), ..DetailsPatch::default() };
         change(&mut stage, patch(details)).unwrap();
-        let facts = &stage.show.plan.facts;
+        let facts = &stage.state.plan.facts;
         assert_eq!((facts.format, facts.attributes()), (expected.0, texts(expected.1)));
     }
 }

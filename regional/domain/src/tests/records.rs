@@ -26,7 +26,7 @@ fn request(command: Command) -> CommandRequest {
 }
 
 fn decision(state: &JournalState, store: &Store, version: u32) -> Decision {
-    state.decide(&request(Command::Store(Box::new(store.clone()))), state.last_at(), version)
+    state.decide_request(&request(Command::Store(Box::new(store.clone()))), state.last_at(), version)
 }
 
 fn send(state: &mut JournalState, store: &Store) -> StoreOutcome {
@@ -41,7 +41,7 @@ fn send(state: &mut JournalState, store: &Store) -> StoreOutcome {
 #[test]
 fn records_in_format_1_still_fold_and_a_gap_does_not() {
     let state = fold(SAMPLE).unwrap();
-    assert!(state.id().holds_records());
+    assert!(matches!(state.id().kind(), types::JournalKind::Records(_)));
     assert_eq!((state.seq(), state.as_records().unwrap().revision), (4, 2));
     let stored = |sample: &str| ledger::check_stored(sample.lines().map(|line| line.as_bytes().to_vec()));
     assert_eq!(stored(SAMPLE), []);
@@ -64,7 +64,7 @@ fn a_store_takes_effect_once_and_only_after_its_revision() {
         assert_eq!(send(&mut state, &rival), StoreOutcome::Conflict);
         assert_eq!(state.as_records().unwrap().revision, after);
         assert_eq!(send(&mut state, &store(100 + after, after, json!(0))), StoreOutcome::Stored);
-        state = JournalState::from_snapshot(state.id(), &state.to_snapshot()).unwrap();
+        state = JournalState::from_snapshot(&state.to_snapshot()).unwrap();
     }
     assert_eq!(send(&mut state, &first), StoreOutcome::Forgotten);
     assert!(state.to_snapshot().len() < 64 + 16 * REMEMBERED);
@@ -90,7 +90,10 @@ fn a_store_needs_its_version_and_keeps_its_limits() {
 
 #[test]
 fn each_kind_of_state_refuses_the_commands_of_the_other() {
-    let (records, show) = (fold(SAMPLE).unwrap(), JournalState::from(Stage::new().show));
+    let (records, show) = (fold(SAMPLE).unwrap(), JournalState::from(Stage::new().state));
     assert!(matches!(decision(&show, &store(1, 0, json!(1)), 3), Decision::Refuse(_)));
-    assert!(matches!(records.decide(&request(Command::ExpireDue), start(), 3), Decision::Refuse(_)));
+    assert!(matches!(
+        records.decide_request(&request(Command::Sales(SalesCommand::ExpireDue)), start(), 3),
+        Decision::Refuse(_)
+    ));
 }

@@ -61,7 +61,7 @@ fn story() -> Vec<Refusal> {
     facts.rules.single_gap_rule = true;
     let mut stage = Stage::of(facts);
     let mut seen = Vec::new();
-    let show = stage.show.plan.facts.show;
+    let show = stage.state.id();
     let ada = UserId::new();
     let mut no = |refusal: Result<_, Refusal>| seen.push(refusal.map(|_: ()| ()).unwrap_err());
     let ids = |result: Result<ReservationId, Refusal>| result.map(|_| ());
@@ -84,7 +84,7 @@ fn story() -> Vec<Refusal> {
     let mut pay = |method| {
         let command =
             StartPayment { id: unpaid, reservation: id, method, token: None, limit: None, chance: 9 };
-        let command = Command::StartPayment(command);
+        let command = SalesCommand::StartPayment(command).into();
         refused(stage.submit(CommandRequest { command, by: Some(ada), key: None, trace: None, from: None }))
     };
     no(pay(Method::Card));
@@ -103,7 +103,7 @@ fn story() -> Vec<Refusal> {
 
     let scan = |stage: &mut Stage, ticket, nonce: &str| {
         let scan = CheckIn { ticket, nonce: nonce.into(), at: None, force: false };
-        refused(stage.execute(Command::CheckIn(scan)))
+        refused(stage.execute(ShowCommand::CheckIn(scan)))
     };
     let forged = TicketId::new(show, stage.now, 1);
     no(scan(&mut stage, forged, "1"));
@@ -135,7 +135,7 @@ fn story() -> Vec<Refusal> {
         facts.rules.max_seats_per_customer = Some(1);
         facts
     });
-    let seats: Vec<String> = crowded.show.plan.places().map(|place| place.name.to_owned()).collect();
+    let seats: Vec<String> = crowded.state.plan.places().map(|place| place.name.to_owned()).collect();
     let from = |seat: &str| Wanted {
         customer: Some(UserId::new()),
         origin: Some(Origin(7)),
@@ -148,7 +148,7 @@ fn story() -> Vec<Refusal> {
 
     let key = |body| Some(Key { id: [1; 16], body: [body; 16] });
     let keyed = |stage: &mut Stage, body| {
-        let block = Command::Block { seats: vec!["A4".into()], reason: "x".into() };
+        let block = ShowCommand::Block { seats: vec!["A4".into()], reason: "x".into() }.into();
         refused(stage.submit(CommandRequest {
             command: block,
             by: None,
@@ -166,13 +166,13 @@ fn story() -> Vec<Refusal> {
     stage.reserve(names[0], &["A3"]).unwrap();
     stage.pass(600);
     no(ids(stage.reserve(names[0], &["A3"])));
-    stage.now = stage.show.starts_at;
+    stage.now = stage.state.starts_at;
     no(ids(stage.reserve(ada, &["A3"])));
     no(stage.cancel(refunded, None, false));
     let (late, _) = {
         let mut late = Stage::new();
         let bought = late.buy(ada, &["A3"]);
-        late.now = late.show.starts_at - SignedDuration::from_secs(60);
+        late.now = late.state.starts_at - SignedDuration::from_secs(60);
         (late.cancel(bought.0, None, false), ())
     };
     no(late);
@@ -184,7 +184,7 @@ fn story() -> Vec<Refusal> {
     no(priced.order_items(hungry, &[("caviar", 1)]));
     let mut online_only = terms();
     online_only.categories[0].channels = vec![SalesChannel::Online];
-    priced.execute(Command::ChangeShow(ChangeShow {
+    priced.execute(ShowCommand::ChangeShow(ChangeShow {
         terms: Some(online_only.stored()),
         ..ChangeShow::default()
     }));
@@ -208,12 +208,12 @@ fn story() -> Vec<Refusal> {
     no(tested.change(held, &["A4"]));
 
     let stale = ChangeShow { own_runtime_min: Some(90), if_revision: Some(7), ..ChangeShow::default() };
-    no(refused(tested.execute(Command::ChangeShow(stale))));
+    no(refused(tested.execute(ShowCommand::ChangeShow(stale))));
 
     let mut busy = Stage::new();
     let reservation = busy.reserve(UserId::new(), &["A3", "A4", "B1", "B2", "B3"]).unwrap();
     for by_staff in [false, true] {
-        no(refused(busy.execute(Command::KeepForCounter { reservation, by_staff, is_only_way: false })));
+        no(refused(busy.execute(ShowCommand::KeepForCounter { reservation, by_staff, is_only_way: false })));
     }
 
     let too_new = Decision::Do(vec![Event::ItemsHandedOut { reservation: held }]);

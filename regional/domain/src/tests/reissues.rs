@@ -7,7 +7,7 @@ pub(super) const FORMAT_1_PERSONS: &str = include_str!("format_1_persons.jsonl")
 
 fn correct(stage: &mut Stage, reservation: ReservationId, correction: AddressCorrection) -> Decision {
     let chance = stage.chance();
-    stage.execute(Command::Reissue(Reissue { reservation, correction, chance }))
+    stage.execute(ShowCommand::Reissue(Reissue { reservation, correction, chance }))
 }
 
 fn to(address: u8) -> AddressCorrection {
@@ -17,7 +17,7 @@ fn to(address: u8) -> AddressCorrection {
 #[test]
 fn linked_accounts_and_new_codes_in_format_1_still_fold() {
     let show = super::samples::folded(FORMAT_1_PERSONS);
-    let order = show.of_customer("usr_06gvjpmghpobdac7btpa1s0ng0".parse().ok()).next().unwrap();
+    let order = show.sales.of_customer("usr_06gvjpmghpobdac7btpa1s0ng0".parse().ok()).next().unwrap();
     let statuses: Vec<_> = order.tickets().map(|ticket| ticket.status).collect();
     assert_eq!((show.edition(order.id), statuses), (1, vec![TicketStatus::Canceled, TicketStatus::Valid]));
 }
@@ -26,7 +26,7 @@ fn linked_accounts_and_new_codes_in_format_1_still_fold() {
 fn only_the_latest_codes_admit_and_nobody_enters_twice() {
     let mut stage = Stage::new();
     let (id, _) = stage.buy(UserId::new(), &["B1", "B2"]);
-    let first = Party::Tickets(stage.show.tickets_of(&Party::Booking(id)).iter().map(|it| it.id).collect());
+    let first = Party::Tickets(stage.state.tickets_of(&Party::Booking(id)).iter().map(|it| it.id).collect());
     pass(&mut stage, entry(Party::Booking(id), 1, "early")).unwrap();
     for address in [1, 2, 2] {
         refused(correct(&mut stage, id, to(address))).unwrap();
@@ -37,7 +37,7 @@ fn only_the_latest_codes_admit_and_nobody_enters_twice() {
     }
     pass(&mut stage, GroupScan { force: true, ..entry(Party::Booking(id), 2, "offline") }).unwrap();
     assert_eq!(pass(&mut stage, entry(Party::Reissued(id, 2), 2, "new")).unwrap(), "B2");
-    assert_eq!(stage.show.receipts_of(stage.reservation(id)).len(), 1);
+    assert_eq!(stage.state.sales.receipts_of(stage.reservation(id)).len(), 1);
     assert!(stage.equals_replay());
     assert_eq!(faults(&stage), []);
 }
@@ -71,5 +71,5 @@ fn a_correction_by_the_guest_replaces_earlier_codes_once() {
     for id in [before, after, before] {
         correct(&mut stage, id, correction.clone());
     }
-    assert_eq!([before, after].map(|id| stage.show.edition(id)), [1, 0]);
+    assert_eq!([before, after].map(|id| stage.state.edition(id)), [1, 0]);
 }

@@ -11,11 +11,11 @@ fn with_terms() -> Stage {
 
 fn start_in(stage: &mut Stage, minutes: i64) {
     let starts_at = Some(stage.now + SignedDuration::from_mins(minutes));
-    stage.execute(Command::ChangeShow(ChangeShow { starts_at, ..ChangeShow::default() }));
+    stage.execute(ShowCommand::ChangeShow(ChangeShow { starts_at, ..ChangeShow::default() }));
 }
 
 fn kept(stage: &Stage, id: ReservationId) -> i64 {
-    stage.show.paid_minor(stage.reservation(id))
+    stage.state.sales.paid_minor(stage.reservation(id))
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn the_right_covers_holds_and_a_change_back_but_no_used_ticket() {
     stage.settle(payment, Outcome::Completed);
     stage.pass(24 * 3_600 - 60);
     let ticket = stage.ticket(used);
-    stage.execute(Command::CheckIn(CheckIn { ticket, nonce: "1".into(), at: None, force: false }));
+    stage.execute(ShowCommand::CheckIn(CheckIn { ticket, nonce: "1".into(), at: None, force: false }));
     assert_eq!(stage.cancel(used, None, false), Err(Refusal::WrongState(Obstacle::TicketUsed)));
     stage.cancel(held, None, false).unwrap();
     assert_eq!(kept(&stage, held), 0);
@@ -76,11 +76,11 @@ fn the_right_covers_holds_and_a_change_back_but_no_used_ticket() {
 fn another_time_zone_and_a_canceled_show_give_the_right_but_another_title_does_not() {
     let correct = |title: Option<&str>, zone: Option<&str>| {
         let (title, time_zone) = (title.map(Into::into), zone.map(Into::into));
-        Command::CorrectFacts(CorrectableFacts { title, time_zone, ..CorrectableFacts::default() })
+        ShowCommand::CorrectFacts(CorrectableFacts { title, time_zone, ..CorrectableFacts::default() })
     };
     for (change, expected) in [
         (correct(None, Some("Europe/London")), Ok(0)),
-        (Command::CancelShow { reason: "flood".into() }, Ok(0)),
+        (ShowCommand::CancelShow { reason: "flood".into() }, Ok(0)),
         (correct(Some("Oz"), None), Err(Refusal::RefundWindowClosed)),
     ] {
         let mut stage = with_terms();

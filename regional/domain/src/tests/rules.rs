@@ -19,7 +19,10 @@ fn reservation_ids_are_unique() {
         items: Vec::new(),
         or_for_guest: None,
     };
-    assert!(matches!(stage.execute(Command::Reserve(again("A4"))), Decision::Refuse(Refusal::WrongState(_))));
+    assert!(matches!(
+        stage.execute(ShowCommand::Reserve(again("A4"))),
+        Decision::Refuse(Refusal::WrongState(_))
+    ));
     assert_eq!(stage.seat("A4"), SeatStatus::Free);
     let taken = Event::Reserved {
         reservation: first,
@@ -36,24 +39,24 @@ fn reservation_ids_are_unique() {
     };
     let group =
         CommandRecord { at: stage.now, by: None, key: None, trace: None, from: None, events: vec![taken] };
-    assert!(stage.show.clone().apply(9, &[group]).unwrap_err().contains("made twice"));
+    assert!(stage.state.clone().apply(9, &[group]).unwrap_err().contains("made twice"));
 }
 
 #[test]
 fn a_charge_without_a_journal_entry_is_refunded_once() {
     let mut stage = Stage::new();
     let (_, paid) = stage.buy(UserId::new(), &["A3"]);
-    let stray = PaymentId::new(stage.show.id(), stage.now, 7);
+    let stray = PaymentId::new(stage.state.id(), stage.now, 7);
     let (returned, other) = (stage.refund_id(), stage.refund_id());
-    let back = |payment, refund| Command::ReturnStray { payment, refund, amount: 700 };
+    let back = |payment, refund| SalesCommand::ReturnStray { payment, refund, amount: 700 };
     assert!(matches!(stage.execute(back(paid, returned)), Decision::Already), "the journal has this payment");
     assert!(matches!(stage.execute(back(stray, returned)), Decision::Do(_)));
     assert!(matches!(stage.execute(back(stray, other)), Decision::Already));
-    assert!(stage.show.strays.contains(&stray));
+    assert!(stage.state.sales.strays.contains(&stray));
     let again = Event::StrayReturned { payment: stray, refund: other, amount: 700 };
     let group =
         CommandRecord { at: stage.now, by: None, key: None, trace: None, from: None, events: vec![again] };
-    assert!(stage.show.clone().apply(9, &[group]).unwrap_err().contains("no stray"));
+    assert!(stage.state.clone().apply(9, &[group]).unwrap_err().contains("no stray"));
 }
 
 #[test]
@@ -73,7 +76,7 @@ fn invalid_seat_requests_get_specific_refusals() {
     assert_eq!(stage.reserve(ada, &[]).unwrap_err(), Refusal::NoSeats);
     assert_eq!(stage.reserve(ada, &["Z9"]).unwrap_err(), Refusal::UnknownSeats(vec!["Z9".into()]));
     assert_eq!(stage.reserve(ada, &["A3", "A3"]).unwrap_err(), Refusal::DuplicateSeat("A3".into()));
-    let id = ReservationId::new(stage.show.plan.facts.show, stage.now, 1);
+    let id = ReservationId::new(stage.state.id(), stage.now, 1);
     let seats = vec![("A3".to_owned(), Some("dog".to_owned()))];
     let reserve = Reserve {
         id,
@@ -87,9 +90,9 @@ fn invalid_seat_requests_get_specific_refusals() {
         items: Vec::new(),
         or_for_guest: None,
     };
-    let refusal = refused(stage.execute(Command::Reserve(reserve))).unwrap_err();
+    let refusal = refused(stage.execute(ShowCommand::Reserve(reserve))).unwrap_err();
     assert!(matches!(refusal, Refusal::UnknownCategory { .. }));
-    assert_eq!(stage.show.seq, 1, "the journal did not change");
+    assert_eq!(stage.state.head.seq, 1, "the journal did not change");
 }
 
 #[test]
@@ -196,9 +199,9 @@ fn a_charge_that_arrives_too_late_is_refunded_in_full() {
     let (id, payment) = lapsed_with_money_to_come(&mut stage);
     stage.reserve(UserId::new(), &["A3"]).unwrap();
     stage.settle(payment, Outcome::Completed);
-    let refund = stage.show.refunds.values().next().unwrap();
+    let refund = stage.state.sales.refunds.values().next().unwrap();
     assert_eq!((refund.amount, refund.status), (1000, RefundStatus::Pending));
-    assert_eq!(stage.show.payments[&payment].status, PaymentStatus::Refunded);
+    assert_eq!(stage.state.sales.payments[&payment].status, PaymentStatus::Refunded);
     assert_eq!(stage.reservation(id).status, ReservationStatus::Expired);
 }
 
@@ -209,7 +212,7 @@ fn a_late_charge_retakes_the_same_seats_if_all_are_free() {
     stage.settle(payment, Outcome::Completed);
     assert_eq!(stage.reservation(id).status, ReservationStatus::Paid);
     assert_eq!((stage.seat("A3"), stage.reservation(id).tickets.len()), (SeatStatus::Sold, 1));
-    assert!(stage.show.refunds.is_empty());
+    assert!(stage.state.sales.refunds.is_empty());
     assert_eq!(stage.settle(payment, Outcome::Completed), Decision::Already);
 }
 
@@ -233,18 +236,18 @@ fn refund_amounts_follow_the_tiers() {
     let (ada, bob, eve) = (UserId::new(), UserId::new(), UserId::new());
     let (early, paid) = stage.buy(ada, &["A3"]);
     stage.cancel(early, None, false).unwrap();
-    assert_eq!(stage.show.payments[&paid].refunded, 1000);
+    assert_eq!(stage.state.sales.payments[&paid].refunded, 1000);
     assert_eq!(stage.seat("A3"), SeatStatus::Free);
     let (late, paid) = stage.buy(bob, &["A3"]);
     stage.pass(23 * 3600);
     stage.cancel(late, None, false).unwrap();
-    assert_eq!(stage.show.payments[&paid].refunded, 500);
-    assert_eq!(stage.show.payments[&paid].status, PaymentStatus::PartiallyRefunded);
+    assert_eq!(stage.state.sales.payments[&paid].refunded, 500);
+    assert_eq!(stage.state.sales.payments[&paid].status, PaymentStatus::PartiallyRefunded);
     let (too_late, paid) = stage.buy(eve, &["A4"]);
     stage.pass(3_000);
     assert_eq!(stage.cancel(too_late, None, false).unwrap_err(), Refusal::RefundWindowClosed);
     stage.cancel(too_late, None, true).unwrap();
-    assert_eq!(stage.show.payments[&paid].status, PaymentStatus::Refunded);
+    assert_eq!(stage.state.sales.payments[&paid].status, PaymentStatus::Refunded);
 }
 
 #[test]
@@ -252,12 +255,12 @@ fn a_paid_reservation_can_be_canceled_in_part() {
     let mut stage = Stage::new();
     let (id, paid) = stage.buy(UserId::new(), &["A3", "A4", "B1"]);
     stage.cancel(id, Some(&["A4"]), false).unwrap();
-    assert_eq!(stage.show.payments[&paid].refunded, 1000);
+    assert_eq!(stage.state.sales.payments[&paid].refunded, 1000);
     assert_eq!(stage.reservation(id).status, ReservationStatus::Paid);
     assert_eq!((stage.seat("A4"), stage.seat("A3")), (SeatStatus::Free, SeatStatus::Sold));
     assert_eq!(stage.cancel(id, Some(&["A4"]), false).unwrap_err(), Refusal::UnknownSeats(vec!["A4".into()]));
     stage.cancel(id, None, false).unwrap();
-    assert_eq!(stage.show.payments[&paid].refunded, 3500);
+    assert_eq!(stage.state.sales.payments[&paid].refunded, 3500);
     assert_eq!(stage.reservation(id).status, ReservationStatus::Canceled);
 }
 
@@ -279,22 +282,22 @@ fn a_failed_refund_is_owed_until_staff_refund_manually() {
     let mut stage = Stage::new();
     let (id, payment) = stage.buy(UserId::new(), &["A3", "A4"]);
     let books = |stage: &Stage| {
-        let payment = &stage.show.payments[&payment];
+        let payment = &stage.state.sales.payments[&payment];
         (payment.refunded, payment.owed(), payment.remainder())
     };
     let manually = |stage: &mut Stage, amount| {
         let refund = ManualRefund { payment, amount, reason: "bank transfer".into(), in_cash: false };
-        refused(stage.execute(Command::RefundManually(refund)))
+        refused(stage.execute(SalesCommand::RefundManually(refund)))
     };
     stage.cancel(id, Some(&["A4"]), false).unwrap();
-    let refund = stage.show.refunds.keys().next().unwrap();
-    stage.execute(Command::SettleRefund { refund, failed: None });
+    let refund = stage.state.sales.refunds.keys().next().unwrap();
+    stage.execute(SalesCommand::SettleRefund { refund, failed: None });
     assert!(matches!(manually(&mut stage, None), Err(Refusal::WrongState(_))), "nothing is owed");
     // The card was closed, and the bank returned the money days later.
-    stage.execute(Command::SettleRefund { refund, failed: Some("expired_or_canceled_card".into()) });
+    stage.execute(SalesCommand::SettleRefund { refund, failed: Some("expired_or_canceled_card".into()) });
     assert_eq!(books(&stage), (0, 1000, 1000));
-    assert_eq!(stage.show.payments[&payment].failure(), Some("expired_or_canceled_card"));
-    assert_eq!(stage.execute(Command::SettleRefund { refund, failed: None }), Decision::Already);
+    assert_eq!(stage.state.sales.payments[&payment].failure(), Some("expired_or_canceled_card"));
+    assert_eq!(stage.execute(SalesCommand::SettleRefund { refund, failed: None }), Decision::Already);
 
     assert_eq!(manually(&mut stage, Some(1001)), Err(Refusal::RefundTooLarge { remainder: 1000 }));
     manually(&mut stage, Some(400)).unwrap();
@@ -311,9 +314,9 @@ fn a_failed_refund_is_owed_until_staff_refund_manually() {
         reason: "to the new card".into(),
         lines: NamedLines::default(),
     };
-    refused(stage.execute(Command::Refund(back))).unwrap();
+    refused(stage.execute(SalesCommand::Refund(back))).unwrap();
     assert_eq!(books(&stage), (2000, 0, 0));
-    let payment = &stage.show.payments[&payment];
+    let payment = &stage.state.sales.payments[&payment];
     assert_eq!((payment.refunded_by_provider(), payment.failure()), (1600, None));
     assert_eq!(payment.status, PaymentStatus::Refunded);
 }
@@ -328,9 +331,9 @@ fn refunding_a_second_payment_keeps_the_tickets_of_the_first() {
     stage.settle(paid, Outcome::Completed);
     // The first payment succeeded after all. Its refund begins, but the provider refuses it.
     stage.settle(slow, Outcome::Completed);
-    let refund = stage.show.refunds.keys().next().unwrap();
-    stage.execute(Command::SettleRefund { refund, failed: Some("no".into()) });
-    assert_eq!(stage.show.payments[&slow].owed(), 1000);
+    let refund = stage.state.sales.refunds.keys().next().unwrap();
+    stage.execute(SalesCommand::SettleRefund { refund, failed: Some("no".into()) });
+    assert_eq!(stage.state.sales.payments[&slow].owed(), 1000);
     let again = stage.refund_id();
     let back = NewRefund {
         id: again,
@@ -339,13 +342,13 @@ fn refunding_a_second_payment_keeps_the_tickets_of_the_first() {
         reason: "twice".into(),
         lines: NamedLines::default(),
     };
-    refused(stage.execute(Command::Refund(back))).unwrap();
+    refused(stage.execute(SalesCommand::Refund(back))).unwrap();
     assert_eq!((stage.reservation(id).status, stage.seat("A3")), (ReservationStatus::Paid, SeatStatus::Sold));
     assert_eq!(stage.reservation(id).tickets[0].status, TicketStatus::Valid);
     // Canceling refunds the other payment.
     stage.cancel(id, None, false).unwrap();
-    assert_eq!(stage.show.payments[&paid].remainder(), 0);
-    assert_eq!(stage.show.payments[&slow].remainder(), 0);
+    assert_eq!(stage.state.sales.payments[&paid].remainder(), 0);
+    assert_eq!(stage.state.sales.payments[&slow].remainder(), 0);
 }
 
 /// Two payments for one reservation. The first succeeds late and is refunded, and the second pays.
@@ -355,11 +358,11 @@ fn a_refunded_payment_does_not_block_the_next_one() {
     let (id, slow) = timed_out(&mut stage, &["A3"]);
     let second = stage.start_payment(id, Method::Card).unwrap();
     stage.settle(slow, Outcome::Completed);
-    assert_eq!(stage.show.payments[&slow].status, PaymentStatus::Refunded);
-    assert_eq!(stage.show.next_deadline(), None, "the second payment is pending");
+    assert_eq!(stage.state.sales.payments[&slow].status, PaymentStatus::Refunded);
+    assert_eq!(stage.state.sales.next_deadline(), None, "the second payment is pending");
     stage.settle(second, Outcome::Completed);
     assert_eq!(stage.reservation(id).status, ReservationStatus::Paid);
-    assert_eq!(stage.show.payments[&second].remainder(), 1000);
+    assert_eq!(stage.state.sales.payments[&second].remainder(), 1000);
 }
 
 /// A payment for three seats failed, one seat was canceled, and the rest expired. The late payment must not
@@ -372,8 +375,8 @@ fn a_late_charge_for_more_than_the_last_held_seats_is_refunded() {
     stage.pass(600);
     assert_eq!(stage.reservation(id).given_up.len(), 2);
     stage.settle(payment, Outcome::Completed);
-    assert_eq!(stage.show.payments[&payment].status, PaymentStatus::Refunded);
-    assert_eq!(stage.show.counts(), [8, 0, 0, 0]);
+    assert_eq!(stage.state.sales.payments[&payment].status, PaymentStatus::Refunded);
+    assert_eq!(stage.state.counts(), [8, 0, 0, 0]);
 }
 
 /// The same, but the payment began after the cancellation, so its amount matches the seats held last.
@@ -401,21 +404,21 @@ fn a_late_charge_is_settled_after_seats_were_changed_and_changed_back() {
     assert_eq!(stage.reservation(id).total_minor(), 3000);
     stage.settle(payment, Outcome::Completed);
     assert_eq!(
-        stage.show.payments[&payment].status,
+        stage.state.sales.payments[&payment].status,
         PaymentStatus::Refunded,
         "the payment was for three seats, but two were held"
     );
-    assert_eq!(stage.show.counts(), [8, 0, 0, 0]);
+    assert_eq!(stage.state.counts(), [8, 0, 0, 0]);
 }
 
 #[test]
 fn a_ticket_admits_once() {
     let mut stage = Stage::new();
     let (id, _) = stage.buy(UserId::new(), &["A3", "A4"]);
-    let tickets: Vec<_> = stage.show.reservations.get(&id).unwrap().tickets().map(|t| t.id).collect();
+    let tickets: Vec<_> = stage.state.sales.reservations.get(&id).unwrap().tickets().map(|t| t.id).collect();
     let mut scan = |ticket, nonce: &str, force| {
         let nonce = nonce.to_owned();
-        stage.execute(Command::CheckIn(CheckIn { ticket, nonce, at: None, force }))
+        stage.execute(ShowCommand::CheckIn(CheckIn { ticket, nonce, at: None, force }))
     };
     assert!(matches!(scan(tickets[0], "1", false), Decision::Do(_)));
     assert_eq!(scan(tickets[0], "1", false), Decision::Already);
@@ -433,7 +436,7 @@ fn a_canceled_ticket_does_not_admit() {
     let ticket = stage.ticket(id);
     stage.cancel(id, None, false).unwrap();
     let scan = CheckIn { ticket, nonce: "1".into(), at: None, force: false };
-    assert_eq!(stage.execute(Command::CheckIn(scan)), Decision::Refuse(Refusal::TicketCanceled));
+    assert_eq!(stage.execute(ShowCommand::CheckIn(scan)), Decision::Refuse(Refusal::TicketCanceled));
 }
 
 #[test]
@@ -443,7 +446,7 @@ fn seats_change_in_one_step_and_the_deadline_stays() {
     let deadline = stage.reservation(id).expires_at;
     stage.pass(60);
     let seats = ["A4", "B1"].map(|s| (s.to_owned(), None)).to_vec();
-    refused(stage.execute(Command::ChangeSeats(ChangeSeats { reservation: id, seats, by_staff: false })))
+    refused(stage.execute(ShowCommand::ChangeSeats(ChangeSeats { reservation: id, seats, by_staff: false })))
         .unwrap();
     assert_eq!(
         (stage.seat("A3"), stage.seat("A4"), stage.seat("B1")),
@@ -457,9 +460,9 @@ fn seats_change_in_one_step_and_the_deadline_stays() {
 fn an_idempotency_key_applies_to_one_command_for_a_day() {
     let mut stage = Stage::new();
     let request = |stage: &mut Stage, seat: &str, body: u8| {
-        let id = ReservationId::new(stage.show.plan.facts.show, stage.now, stage.chance());
+        let id = ReservationId::new(stage.state.id(), stage.now, stage.chance());
         let seats = vec![(seat.to_owned(), None)];
-        let command = Command::Reserve(Reserve {
+        let command = ShowCommand::Reserve(Reserve {
             id,
             reference: "R".into(),
             customer: None,
@@ -470,7 +473,8 @@ fn an_idempotency_key_applies_to_one_command_for_a_day() {
             by_staff: false,
             items: Vec::new(),
             or_for_guest: None,
-        });
+        })
+        .into();
         let key = Some(Key { id: [7; 16], body: [body; 16] });
         stage.submit(CommandRequest { command, by: None, key, trace: None, from: None })
     };
@@ -548,9 +552,9 @@ fn seat_labels_separate_row_and_number() {
     let row = |name: &str| PlanRow { separator: "-".into(), ..standing(name, [(1, 1.0), (11, 2.0)]) };
     facts.rows = vec![row("1"), row("11"), PlanRow::new("Ä", vec![PlanSeat::new(1, SeatType::Standard)])];
     let mut stage = Stage::of(facts);
-    let names: Vec<&str> = stage.show.plan.places().map(|place| place.name).collect();
+    let names: Vec<&str> = stage.state.plan.places().map(|place| place.name).collect();
     assert_eq!(names, ["1-1", "1-11", "11-1", "11-11", "Ä1"]);
-    let plan = stage.show.plan.clone();
+    let plan = stage.state.plan.clone();
     assert_eq!((plan.seat("1-11"), plan.seat("11-1"), plan.seat("111")), (Some(1), Some(2), None));
     // Composed and decomposed letters are the same.
     stage.reserve(UserId::new(), &["A\u{308}1", "11-1"]).unwrap();
@@ -559,7 +563,7 @@ fn seat_labels_separate_row_and_number() {
 
 fn best(stage: &mut Stage, count: usize, kind: Option<SeatType>) -> Result<Vec<String>, Refusal> {
     let id = stage.reserve_with(Wanted::new(SeatSelection::Best { count, kind, category: None }))?;
-    let plan = stage.show.plan.clone();
+    let plan = stage.state.plan.clone();
     Ok(stage.reservation(id).seats.iter().map(|line| plan.place(line.seat).name.to_owned()).collect())
 }
 
@@ -614,7 +618,7 @@ fn a_best_seat_request_is_refused_only_if_too_few_seats_are_free() {
         let mut stage = Stage::of(facts);
         let mut held = Vec::new();
         for turn in 0..600_usize {
-            let free = stage.show.counts()[0];
+            let free = stage.state.counts()[0];
             let count = 1 + (turn * 7 + turn / 5) % 9;
             match stage.reserve_with(Wanted::best(count)) {
                 Ok(id) => held.push(id),
@@ -681,7 +685,7 @@ fn single_seat_gaps_are_refused_if_the_show_forbids_them() {
 fn blocked_seats_are_off_sale_until_unblocked() {
     let mut stage = Stage::new();
     let names = |seats: &[&str]| seats.iter().map(|s| (*s).to_owned()).collect::<Vec<_>>();
-    let block = |seats: &[&str]| Command::Block { seats: names(seats), reason: "broken".into() };
+    let block = |seats: &[&str]| ShowCommand::Block { seats: names(seats), reason: "broken".into() };
     stage.reserve(UserId::new(), &["A3"]).unwrap();
     assert_eq!(
         refused(stage.execute(block(&["A3", "A4"]))).unwrap_err(),
@@ -691,15 +695,16 @@ fn blocked_seats_are_off_sale_until_unblocked() {
     assert_eq!(stage.execute(block(&["A4"])), Decision::Already);
     assert_eq!(stage.seat("A4"), SeatStatus::Blocked);
     assert!(stage.reserve(UserId::new(), &["A4"]).is_err());
-    refused(stage.execute(Command::Unblock { seats: names(&["A4"]) })).unwrap();
+    refused(stage.execute(ShowCommand::Unblock { seats: names(&["A4"]) })).unwrap();
     stage.reserve(UserId::new(), &["A4"]).unwrap();
 }
 
 #[test]
 fn a_show_can_be_rescheduled_until_it_begins() {
     let mut stage = Stage::new();
-    let change =
-        |starts_at| Command::ChangeShow(ChangeShow { starts_at: Some(starts_at), ..ChangeShow::default() });
+    let change = |starts_at| {
+        ShowCommand::ChangeShow(ChangeShow { starts_at: Some(starts_at), ..ChangeShow::default() })
+    };
     let later = start() + SignedDuration::from_hours(48);
     refused(stage.execute(change(later))).unwrap();
     assert_eq!(stage.execute(change(later)), Decision::Already);
@@ -718,25 +723,25 @@ fn a_canceled_show_refunds_all_orders_in_batches() {
     let payment = stage.start_payment(open, Method::Card).unwrap();
     let rest = |stage: &mut Stage| {
         let chance = stage.chance();
-        stage.execute(Command::CancelRest { limit: 3, chance })
+        stage.execute(ShowCommand::CancelRest { limit: 3, chance })
     };
     assert!(matches!(rest(&mut stage), Decision::Refuse(_)));
-    refused(stage.execute(Command::CancelShow { reason: "no power".into() })).unwrap();
+    refused(stage.execute(ShowCommand::CancelShow { reason: "no power".into() })).unwrap();
     assert!(matches!(stage.reserve(UserId::new(), &["B4"]).unwrap_err(), Refusal::NotOnSale(_)));
     rest(&mut stage);
     rest(&mut stage);
     assert_eq!(rest(&mut stage), Decision::Already);
     for (reservation, payment) in bought {
         assert_eq!(stage.reservation(reservation).status, ReservationStatus::Canceled);
-        assert_eq!(stage.show.payments[&payment].status, PaymentStatus::Refunded);
+        assert_eq!(stage.state.sales.payments[&payment].status, PaymentStatus::Refunded);
     }
     assert_eq!(stage.reservation(held).status, ReservationStatus::Canceled);
     // The reservation with the pending payment is canceled after the payment's outcome.
     stage.settle(payment, Outcome::Completed);
     rest(&mut stage);
-    assert_eq!(stage.show.payments[&payment].status, PaymentStatus::Refunded);
-    assert_eq!(stage.show.counts(), [0, 0, 0, 8], "nothing of a canceled show is free");
-    assert_eq!(best_seats(&stage.show, 1, Some(SeatType::Premium), "adult"), None);
+    assert_eq!(stage.state.sales.payments[&payment].status, PaymentStatus::Refunded);
+    assert_eq!(stage.state.counts(), [0, 0, 0, 8], "nothing of a canceled show is free");
+    assert_eq!(best_seats(&stage.state, 1, Some(SeatType::Premium), "adult"), None);
 }
 
 /// Sends a command as this user.
@@ -750,21 +755,24 @@ fn staff_are_ordinary_customers_in_their_own_orders() {
     let mut stage = Stage::new();
     let (bob, colleague) = (UserId::new(), UserId::new());
     let held = stage.reserve(bob, &["A3"]).unwrap();
-    let (id, chance) = (PaymentId::new(stage.show.id(), stage.now, 1), 1);
+    let (id, chance) = (PaymentId::new(stage.state.id(), stage.now, 1), 1);
     let cash = StartPayment { id, reservation: held, method: Method::Cash, token: None, limit: None, chance };
-    let cash = Command::StartPayment(cash);
+    let cash: Command = SalesCommand::StartPayment(cash).into();
     assert_eq!(submit_as(&mut stage, bob, cash.clone()).unwrap_err(), Refusal::OwnOrder);
     submit_as(&mut stage, colleague, cash).unwrap();
 
     let (bought, payment) = stage.buy(bob, &["B1"]);
     let ticket = stage.ticket(bought);
-    stage.execute(Command::CheckIn(CheckIn { ticket, nonce: "1".into(), at: None, force: false }));
+    stage.execute(ShowCommand::CheckIn(CheckIn { ticket, nonce: "1".into(), at: None, force: false }));
     let refund = stage.refund_id();
     let cancel = Cancel { reservation: bought, seats: None, by_staff: true, refund };
     let used = Refusal::WrongState(Obstacle::TicketUsed);
-    assert_eq!(submit_as(&mut stage, bob, Command::Cancel(cancel.clone())).unwrap_err(), used);
+    assert_eq!(submit_as(&mut stage, bob, ShowCommand::Cancel(cancel.clone()).into()).unwrap_err(), used);
     let undo = UndoScan { ticket, nonce: "2".into(), reason: "not me".into() };
-    assert_eq!(submit_as(&mut stage, bob, Command::UndoScan(undo)).unwrap_err(), Refusal::OwnOrder);
+    assert_eq!(
+        submit_as(&mut stage, bob, ShowCommand::UndoScan(undo).into()).unwrap_err(),
+        Refusal::OwnOrder
+    );
     let back = NewRefund {
         id: refund,
         payment,
@@ -772,12 +780,12 @@ fn staff_are_ordinary_customers_in_their_own_orders() {
         reason: "bad film".into(),
         lines: NamedLines::default(),
     };
-    assert_eq!(submit_as(&mut stage, bob, Command::Refund(back)).unwrap_err(), Refusal::OwnOrder);
+    assert_eq!(submit_as(&mut stage, bob, SalesCommand::Refund(back).into()).unwrap_err(), Refusal::OwnOrder);
 
     // The limits and the refund tiers apply as well.
     let seats = ["A1", "A2", "A4", "B2", "B3", "B4"].map(|seat| (seat.to_owned(), None)).to_vec();
     let reserve = Reserve {
-        id: ReservationId::new(stage.show.id(), stage.now, 5),
+        id: ReservationId::new(stage.state.id(), stage.now, 5),
         reference: "R".into(),
         customer: Some(bob),
         contact: None,
@@ -789,13 +797,16 @@ fn staff_are_ordinary_customers_in_their_own_orders() {
         or_for_guest: None,
     };
     let limit = Refusal::SeatLimit { limit: 6 };
-    assert_eq!(submit_as(&mut stage, bob, Command::Reserve(reserve.clone())).unwrap_err(), limit);
-    stage.now = stage.show.starts_at - SignedDuration::from_secs(60);
+    assert_eq!(submit_as(&mut stage, bob, ShowCommand::Reserve(reserve.clone()).into()).unwrap_err(), limit);
+    stage.now = stage.state.starts_at - SignedDuration::from_secs(60);
     let late = Cancel { reservation: held, ..cancel.clone() };
-    assert_eq!(submit_as(&mut stage, bob, Command::Cancel(late)).unwrap_err(), Refusal::RefundWindowClosed);
+    assert_eq!(
+        submit_as(&mut stage, bob, ShowCommand::Cancel(late).into()).unwrap_err(),
+        Refusal::RefundWindowClosed
+    );
     // A colleague may do all that, and the journal records the state before.
-    submit_as(&mut stage, colleague, Command::Reserve(reserve)).unwrap();
-    submit_as(&mut stage, colleague, Command::Cancel(cancel)).unwrap();
+    submit_as(&mut stage, colleague, ShowCommand::Reserve(reserve).into()).unwrap();
+    submit_as(&mut stage, colleague, ShowCommand::Cancel(cancel).into()).unwrap();
     let last = &stage.journal.last().unwrap()[0];
     assert!(last.by == Some(colleague) && last.events[1].facts().is_audited, "{last:?}");
     assert!(matches!(&last.events[1], Event::Canceled(Cancellation { was: Some(_), .. })), "{last:?}");
@@ -811,7 +822,7 @@ fn a_change_of_seats_is_audited_unless_the_customer_made_it() {
     {
         let seats = vec![(seat.to_owned(), None)];
         let change = ChangeSeats { reservation, seats, by_staff };
-        submit_as(&mut stage, by, Command::ChangeSeats(change)).unwrap();
+        submit_as(&mut stage, by, ShowCommand::ChangeSeats(change).into()).unwrap();
         let event = &stage.journal.last().unwrap()[0].events[0];
         let Event::SeatsChanged { was, .. } = event else { panic!("{event:?}") };
         assert_eq!((was, event.facts().is_audited), (&expected, expected.is_some()));
@@ -823,9 +834,9 @@ fn an_order_without_a_price_needs_no_token() {
     let mut stage = Stage::new();
     let held = stage.reserve(UserId::new(), &["A3"]).unwrap();
     let pay = |stage: &mut Stage, reservation, method| {
-        let (id, chance) = (PaymentId::new(stage.show.id(), stage.now, stage.chance()), stage.chance());
+        let (id, chance) = (PaymentId::new(stage.state.id(), stage.now, stage.chance()), stage.chance());
         let command = StartPayment { id, reservation, method, token: None, limit: None, chance };
-        refused(stage.execute(Command::StartPayment(command)))
+        refused(stage.execute(SalesCommand::StartPayment(command)))
     };
     assert_eq!(pay(&mut stage, held, Method::Online).unwrap_err(), Refusal::NoToken);
     let mut facts = facts();
@@ -848,14 +859,16 @@ fn a_mistaken_scan_can_be_undone_and_visitors_may_return_if_the_show_allows_it()
         nonce += 1;
         let nonce = nonce.to_string();
         refused(stage.execute(match purpose {
-            ScanPurpose::Entry => Command::CheckIn(CheckIn { ticket, nonce, at: None, force: false }),
-            ScanPurpose::Exit => Command::Exit(Exit { ticket, nonce, at: None }),
-            ScanPurpose::Undo => Command::UndoScan(UndoScan { ticket, nonce, reason: "wrong person".into() }),
+            ScanPurpose::Entry => ShowCommand::CheckIn(CheckIn { ticket, nonce, at: None, force: false }),
+            ScanPurpose::Exit => ShowCommand::Exit(Exit { ticket, nonce, at: None }),
+            ScanPurpose::Undo => {
+                ShowCommand::UndoScan(UndoScan { ticket, nonce, reason: "wrong person".into() })
+            }
         }))
     };
     let status = |stage: &Stage| {
         let ticket = &stage.reservation(bought).tickets[0];
-        (ticket.status, ticket.is_inside(), stage.show.admission(ticket).is_some())
+        (ticket.status, ticket.is_inside(), stage.state.admission(ticket).is_some())
     };
     use ScanPurpose::{Entry, Exit as Out, Undo};
     let (valid, admitted) = (TicketStatus::Valid, TicketStatus::Admitted);
@@ -880,9 +893,9 @@ fn a_mistaken_scan_can_be_undone_and_visitors_may_return_if_the_show_allows_it()
     let mut strict = Stage::new();
     let (bought, _) = strict.buy(UserId::new(), &["A3"]);
     let ticket = strict.ticket(bought);
-    strict.execute(Command::CheckIn(CheckIn { ticket, nonce: "1".into(), at: None, force: false }));
+    strict.execute(ShowCommand::CheckIn(CheckIn { ticket, nonce: "1".into(), at: None, force: false }));
     let exit = Exit { ticket, nonce: "2".into(), at: None };
-    assert!(matches!(refused(strict.execute(Command::Exit(exit))), Err(Refusal::WrongState(_))));
+    assert!(matches!(refused(strict.execute(ShowCommand::Exit(exit))), Err(Refusal::WrongState(_))));
 }
 
 #[test]
@@ -891,7 +904,8 @@ fn a_scanners_clock_cannot_admit_before_the_sale_or_in_the_future() {
     let sold_at = stage.now;
     let (bought, _) = stage.buy(UserId::new(), &["A3", "A4", "B1", "B2"]);
     stage.pass(3_600);
-    let tickets: Vec<_> = stage.show.reservations.get(&bought).unwrap().tickets().map(|t| t.id).collect();
+    let tickets: Vec<_> =
+        stage.state.sales.reservations.get(&bought).unwrap().tickets().map(|t| t.id).collect();
     let (now, minute) = (stage.now, SignedDuration::from_secs(60));
     let cases = [
         (Timestamp::UNIX_EPOCH, now),
@@ -901,9 +915,9 @@ fn a_scanners_clock_cannot_admit_before_the_sale_or_in_the_future() {
     ];
     for (ticket, (reported, expected)) in tickets.into_iter().zip(cases) {
         let nonce = ticket.to_string();
-        stage.execute(Command::CheckIn(CheckIn { ticket, nonce, at: Some(reported), force: false }));
-        let (_, ticket) = stage.show.ticket(ticket).unwrap();
-        let admission = stage.show.admission(&ticket).unwrap();
+        stage.execute(ShowCommand::CheckIn(CheckIn { ticket, nonce, at: Some(reported), force: false }));
+        let (_, ticket) = stage.state.sales.ticket(ticket).unwrap();
+        let admission = stage.state.admission(&ticket).unwrap();
         assert_eq!((admission.at.time(), admission.recorded_at.time()), (expected, now), "{reported}");
     }
 }

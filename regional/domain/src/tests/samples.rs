@@ -25,10 +25,14 @@ pub(super) const ALL: &[&str] = &[
 ];
 
 pub(super) fn folded(sample: &str) -> Show {
+    folded_as(sample)
+}
+
+pub(super) fn folded_as<A: Aggregate>(sample: &str) -> A {
     let entries = (1..).zip(sample.lines());
     let show = entries.fold(None, |show, (seq, line)| {
         let groups = decode(1, line.as_bytes()).unwrap_or_else(|e| panic!("entry {seq}: {e}"));
-        Show::fold(show, seq, &groups).unwrap()
+        A::fold(show, seq, &groups).unwrap()
     });
     show.unwrap()
 }
@@ -36,12 +40,12 @@ pub(super) fn folded(sample: &str) -> Show {
 #[test]
 fn format_1_still_folds() {
     let show = folded(FORMAT_1);
-    let status = |s: ReservationStatus| show.reservations.values().filter(|r| r.status == s).count();
+    let status = |s: ReservationStatus| show.sales.reservations.values().filter(|r| r.status == s).count();
     assert_eq!(status(ReservationStatus::Paid), 2);
     assert_eq!(status(ReservationStatus::Canceled), 2);
     assert_eq!(status(ReservationStatus::Expired), 2);
     assert_eq!(status(ReservationStatus::Refunded), 1);
-    assert_eq!(show.refunds.len(), 4);
+    assert_eq!(show.sales.refunds.len(), 4);
 }
 
 /// A second sample of format 1, with a reservation that expired while no process led the show.
@@ -50,9 +54,9 @@ const FORMAT_1_GRACE: &str = include_str!("format_1_grace.jsonl");
 #[test]
 fn a_grace_in_format_1_still_folds() {
     let show = folded(FORMAT_1_GRACE);
-    let [held] = &show.reservations.values().collect::<Vec<_>>()[..] else { panic!("one") };
+    let [held] = &show.sales.reservations.values().collect::<Vec<_>>()[..] else { panic!("one") };
     assert_eq!(held.status, ReservationStatus::Reserved);
-    assert_eq!(held.expires_at.time(), show.led_at.time() + SignedDuration::from_secs(60));
+    assert_eq!(held.expires_at.time(), show.sales.led_at.time() + SignedDuration::from_secs(60));
 }
 
 /// A third sample of format 1, with data about limits: the digest of the client address, the start of
@@ -62,10 +66,12 @@ const FORMAT_1_LIMITS: &str = include_str!("format_1_limits.jsonl");
 #[test]
 fn limits_in_format_1_still_fold() {
     let show = folded(FORMAT_1_LIMITS);
-    let [lapsed, again, staff] = &show.reservations.values().collect::<Vec<_>>()[..] else { panic!("three") };
+    let [lapsed, again, staff] = &show.sales.reservations.values().collect::<Vec<_>>()[..] else {
+        panic!("three")
+    };
     assert_eq!(again.held_since, lapsed.created_at, "the second hold followed the first");
     assert_eq!((lapsed.origin(), again.origin(), staff.origin()), (Some(Origin(7)), Some(Origin(7)), None));
-    assert_eq!(show.seats_from(Some(Origin(7))), 1);
+    assert_eq!(show.sales.seats_from(Some(Origin(7))), 1);
     let rules: Vec<Rule> = staff.waivers.iter().map(|waiver| waiver.rule).collect();
     assert_eq!(rules, [Rule::SeatLimit, Rule::SeatLimit]);
     assert!(staff.waivers.iter().all(|waiver| waiver.by.is_some()));
@@ -78,14 +84,14 @@ const FORMAT_1_SEALED: &str = include_str!("format_1_sealed.jsonl");
 #[test]
 fn contacts_in_format_1_still_fold_sealed_or_not() {
     let show = folded(FORMAT_1_SEALED);
-    let contacts: Vec<_> = show.reservations.values().map(|r| r.contact.clone()).collect();
+    let contacts: Vec<_> = show.sales.reservations.values().map(|r| r.contact.clone()).collect();
     let of = |digest: u8, sealed: &[u8]| Some(Contact::new([digest; 6], sealed));
     assert_eq!(contacts, [of(1, b"one"), of(1, b"other"), of(2, b""), None]);
     assert!(!FORMAT_1_SEALED.contains("\"contact\""), "new entries contain only sealed contacts");
 
     // Journals from before contacts were sealed contain them in plain text. They are counted, but not shown.
     let show = folded(FORMAT_1_LIMITS);
-    let written = show.reservations.values().next().unwrap().contact.clone().unwrap();
+    let written = show.sales.reservations.values().next().unwrap().contact.clone().unwrap();
     assert_eq!(
         (written.digest(), written.sealed()),
         (Contact::counted("gUEST@EXAMPLE.COM").digest(), &[][..])
@@ -101,7 +107,7 @@ fn owed_money_in_format_1_still_folds() {
     let journal: Vec<&str> = FORMAT_1_OWED.lines().collect();
     let returned = |entries: &[&str]| {
         let show = folded(&entries.join("\n"));
-        let payment = show.payments.values().next_back().unwrap();
+        let payment = show.sales.payments.values().next_back().unwrap();
         (payment.refunded, payment.refunded_by_provider(), payment.owed())
     };
     assert_eq!(returned(&journal[..journal.len() - 1]), (0, 0, 1), "the provider refused the refund");
@@ -129,7 +135,7 @@ fn corrections_in_format_1_still_fold() {
     assert_eq!((facts.title.as_str(), facts.runtime_min), ("The Wizard of Oz (restored)", 112));
     assert_eq!((facts.time_zone.as_str(), facts.cinema_name.as_str()), ("Europe/Paris", "Lichtburg"));
     assert_eq!((show.plan.price(2, "adult"), facts.rules.max_seats_per_customer), (Some(1_200), None));
-    let [paid] = &show.reservations.values().collect::<Vec<_>>()[..] else { panic!("one") };
+    let [paid] = &show.sales.reservations.values().collect::<Vec<_>>()[..] else { panic!("one") };
     let tickets: Vec<_> = paid.tickets().map(|ticket| (ticket.seat, ticket.status)).collect();
     let (valid, void) = (TicketStatus::Valid, TicketStatus::Canceled);
     assert_eq!(tickets, [(2, void), (3, valid), (4, valid)]);
@@ -144,7 +150,7 @@ const FORMAT_1_DOOR: &str = include_str!("format_1_door.jsonl");
 fn scans_in_format_1_still_fold() {
     let show = folded(FORMAT_1_DOOR);
     assert!(show.plan.facts.rules.re_entry && !folded(FORMAT_1).plan.facts.rules.re_entry);
-    let order = show.reservations.values().next().unwrap();
+    let order = show.sales.reservations.values().next().unwrap();
     let [left, undone] = &order.tickets().collect::<Vec<_>>()[..] else { panic!("two") };
     assert!(left.is_outside() && left.passages == 2);
     assert_eq!((undone.status, undone.passages), (TicketStatus::Valid, 0));
@@ -160,7 +166,7 @@ const FORMAT_1_TERMS: &str = include_str!("format_1_terms.jsonl");
 fn terms_in_format_1_still_fold_to_the_same_receipts() {
     let show = folded(FORMAT_1_TERMS);
     let mut lines = Vec::new();
-    for receipt in show.receipts_of(&show.reservations.values().next().unwrap()) {
+    for receipt in show.sales.receipts_of(&show.sales.reservations.values().next().unwrap()) {
         lines.extend(
             receipt.breakdown.lines.iter().map(|l| (receipt.number, l.kind, l.discount, l.gross, l.tax)),
         );
@@ -181,7 +187,7 @@ const FORMAT_1_PROVIDER: &str = include_str!("format_1_provider.jsonl");
 #[test]
 fn a_providers_reference_in_format_1_still_folds() {
     let show = folded(FORMAT_1_PROVIDER);
-    let payment = show.payments.values().next().unwrap();
+    let payment = show.sales.payments.values().next().unwrap();
     assert_eq!((payment.status, payment.reference()), (PaymentStatus::Completed, Some("main/pi_1")));
     assert_eq!(payment.dispute(), Some(Dispute { status: DisputeStatus::Lost, charged_back: 1500 }));
 }
@@ -193,7 +199,7 @@ const FORMAT_1_EXCHANGE: &str = include_str!("format_1_exchange.jsonl");
 fn an_exchange_in_format_1_still_folds() {
     let show = folded(FORMAT_1_EXCHANGE);
     let payments: Vec<_> =
-        show.payments.values().map(|p| (p.refunded, p.transferred(), p.remainder())).collect();
+        show.sales.payments.values().map(|p| (p.refunded, p.transferred(), p.remainder())).collect();
     assert_eq!(payments, [(1_000, 500, 0), (0, 0, 500), (1_000, 0, 500)]);
 }
 
@@ -204,7 +210,7 @@ const FORMAT_1_LINES: &str = include_str!("format_1_lines.jsonl");
 fn credits_in_format_1_still_fold_to_the_same_receipts() {
     let show = folded(FORMAT_1_LINES);
     let mut lines = Vec::new();
-    for receipt in show.reservations.values().flat_map(|order| show.receipts_of(&order)) {
+    for receipt in show.sales.reservations.values().flat_map(|order| show.sales.receipts_of(&order)) {
         lines.extend(
             receipt.breakdown.lines.iter().map(|l| (receipt.number, l.kind, l.quantity, l.gross, l.tax)),
         );
@@ -306,18 +312,18 @@ fn write_sample() {
     let people: Vec<UserId> = (0..5).map(|_| UserId::new()).collect();
     let (bought, _) = stage.buy(people[0], &["A3", "A4"]);
     let ticket = stage.ticket(bought);
-    stage.execute(Command::CheckIn(CheckIn { ticket, nonce: "n".into(), at: None, force: false }));
+    stage.execute(ShowCommand::CheckIn(CheckIn { ticket, nonce: "n".into(), at: None, force: false }));
     let (canceled, _) = stage.buy(people[1], &["B1"]);
     stage.cancel(canceled, None, false).unwrap();
-    let back = stage.show.refunds.keys().next().unwrap();
-    stage.execute(Command::SettleRefund { refund: back, failed: None });
+    let back = stage.state.sales.refunds.keys().next().unwrap();
+    stage.execute(SalesCommand::SettleRefund { refund: back, failed: None });
     let (_, payment) = stage.buy(people[2], &["B2"]);
     let id = stage.refund(payment, Some(1), NamedLines::default()).unwrap();
-    stage.execute(Command::SettleRefund { refund: id, failed: Some("no".into()) });
+    stage.execute(SalesCommand::SettleRefund { refund: id, failed: Some("no".into()) });
     stage.refund(payment, None, NamedLines::default()).unwrap();
     let changed = stage.reserve(people[3], &["B3"]).unwrap();
     let seats = vec![("B4".to_owned(), None)];
-    stage.execute(Command::ChangeSeats(ChangeSeats { reservation: changed, seats, by_staff: false }));
+    stage.execute(ShowCommand::ChangeSeats(ChangeSeats { reservation: changed, seats, by_staff: false }));
     let late = stage.reserve(people[4], &["B1"]).unwrap();
     let payment = stage.start_payment(late, Method::Online).unwrap();
     stage.settle(payment, Outcome::Pending);
@@ -332,15 +338,15 @@ fn write_sample() {
     stage.pass(700);
     stage.settle(payment, Outcome::Completed);
     let seats = vec!["B4".to_owned()];
-    stage.execute(Command::Block { seats: seats.clone(), reason: "broken".into() });
-    stage.execute(Command::Unblock { seats });
+    stage.execute(ShowCommand::Block { seats: seats.clone(), reason: "broken".into() });
+    stage.execute(ShowCommand::Unblock { seats });
     let starts_at = Some(start() + SignedDuration::from_hours(30));
-    stage.execute(Command::ChangeShow(ChangeShow {
+    stage.execute(ShowCommand::ChangeShow(ChangeShow {
         starts_at,
         on_sale_at: Some(None),
         ..ChangeShow::default()
     }));
-    stage.execute(Command::CancelShow { reason: "no power".into() });
+    stage.execute(ShowCommand::CancelShow { reason: "no power".into() });
     write(&stage, "");
     write(&limits(), ".limits");
     write(&sealed(), ".sealed");
@@ -352,7 +358,7 @@ fn write_sample() {
 fn corrections() -> Stage {
     let mut stage = Stage::new();
     let (reservation, _) = stage.buy(UserId::new(), &["A3", "A4"]);
-    stage.execute(Command::CorrectFacts(CorrectableFacts {
+    stage.execute(ShowCommand::CorrectFacts(CorrectableFacts {
         title: Some("The Wizard of Oz (restored)".into()),
         runtime_min: Some(112),
         time_zone: Some("Europe/Paris".into()),
@@ -361,14 +367,14 @@ fn corrections() -> Stage {
     let mut prices = facts().prices;
     prices[0].amount = 1_200;
     let (prices, max_seats_per_customer) = (Some(prices), Some(None));
-    stage.execute(Command::ChangeShow(ChangeShow {
+    stage.execute(ShowCommand::ChangeShow(ChangeShow {
         prices,
         max_seats_per_customer,
         ..ChangeShow::default()
     }));
     let moves = vec![("A3".into(), "B1".into())];
     let (reason, chance) = ("broken".into(), stage.chance());
-    stage.execute(Command::MoveSeats(MoveSeats {
+    stage.execute(ShowCommand::MoveSeats(MoveSeats {
         reservation,
         moves,
         reason,
@@ -377,7 +383,7 @@ fn corrections() -> Stage {
         chance,
     }));
     let contact = Some(Contact::new([3; 6], b"new"));
-    stage.execute(Command::RequestConfirmation { reservation, contact });
+    stage.execute(ShowCommand::RequestConfirmation { reservation, contact });
     stage
 }
 
@@ -385,8 +391,8 @@ fn owed() -> Stage {
     let mut stage = Stage::new();
     let (_, payment) = stage.buy(UserId::new(), &["B2"]);
     let id = stage.refund(payment, Some(1), NamedLines::default()).unwrap();
-    stage.execute(Command::SettleRefund { refund: id, failed: Some("no".into()) });
-    stage.execute(Command::RefundManually(ManualRefund {
+    stage.execute(SalesCommand::SettleRefund { refund: id, failed: Some("no".into()) });
+    stage.execute(SalesCommand::RefundManually(ManualRefund {
         payment,
         amount: None,
         reason: "cash".into(),
@@ -400,19 +406,19 @@ fn door() -> Stage {
     let staff = Some(UserId::new());
     let order = stage.reserve(UserId::new(), &["B1", "B2"]).unwrap();
     let seats = ["B2", "B3"].map(|name| (name.to_owned(), None)).into();
-    let change = Command::ChangeSeats(ChangeSeats { reservation: order, seats, by_staff: true });
+    let change = ShowCommand::ChangeSeats(ChangeSeats { reservation: order, seats, by_staff: true }).into();
     stage.submit(CommandRequest { command: change, by: staff, key: None, trace: None, from: None });
     let payment = stage.start_payment(order, Method::Card).unwrap();
     stage.settle(payment, Outcome::Completed);
     let tickets: Vec<TicketId> =
-        stage.show.reservations.get(&order).unwrap().tickets().map(|ticket| ticket.id).collect();
+        stage.state.sales.reservations.get(&order).unwrap().tickets().map(|ticket| ticket.id).collect();
     let [ticket, mistaken] = tickets[..] else { panic!("two") };
     let enter = |ticket, nonce: &str| CheckIn { ticket, nonce: nonce.into(), at: None, force: false };
-    stage.execute(Command::CheckIn(enter(ticket, "in")));
-    stage.execute(Command::Exit(Exit { ticket, nonce: "out".into(), at: None }));
-    stage.execute(Command::CheckIn(enter(mistaken, "mistake")));
+    stage.execute(ShowCommand::CheckIn(enter(ticket, "in")));
+    stage.execute(ShowCommand::Exit(Exit { ticket, nonce: "out".into(), at: None }));
+    stage.execute(ShowCommand::CheckIn(enter(mistaken, "mistake")));
     let (nonce, reason) = ("undo".into(), "wrong hall".into());
-    stage.execute(Command::UndoScan(UndoScan { ticket: mistaken, nonce, reason }));
+    stage.execute(ShowCommand::UndoScan(UndoScan { ticket: mistaken, nonce, reason }));
     stage
 }
 
@@ -456,7 +462,7 @@ fn limits() -> Stage {
     let group = Wanted { staff: Some(staff), ..Wanted::seats(&["A1", "A2", "A3", "A4", "B1", "B2"]) };
     let group = stage.reserve_with(Wanted { customer: Some(customer), ..group }).unwrap();
     let seats = ["A1", "A2", "A3", "A4", "B1", "B2", "B3"].map(|name| (name.to_owned(), None)).into();
-    let change = Command::ChangeSeats(ChangeSeats { reservation: group, seats, by_staff: true });
+    let change = ShowCommand::ChangeSeats(ChangeSeats { reservation: group, seats, by_staff: true }).into();
     stage.submit(CommandRequest { command: change, by: Some(staff), key: None, trace: None, from: None });
     stage
 }

@@ -19,16 +19,16 @@ fn stage_with(currency: &str, price: i64, terms: Value) -> Stage {
 }
 
 fn set_terms(stage: &mut Stage, terms: Value) -> Decision {
-    let terms = Some(terms_in(stage.show.plan.facts.currency.as_str(), terms).stored());
-    stage.execute(Command::ChangeShow(ChangeShow { terms, ..ChangeShow::default() }))
+    let terms = Some(terms_in(stage.state.plan.facts.currency.as_str(), terms).stored());
+    stage.execute(ShowCommand::ChangeShow(ChangeShow { terms, ..ChangeShow::default() }))
 }
 
 /// What a customer gets back for canceling seats this long before the start.
 fn refund_at(stage: &mut Stage, id: ReservationId, seats: &[&str], secs: i64) -> Result<i64, Refusal> {
-    stage.now = stage.show.starts_at - SignedDuration::from_secs(secs);
-    let paid = stage.show.paid_minor(stage.reservation(id));
+    stage.now = stage.state.starts_at - SignedDuration::from_secs(secs);
+    let paid = stage.state.sales.paid_minor(stage.reservation(id));
     stage.cancel(id, Some(seats), false)?;
-    Ok(paid - stage.show.paid_minor(stage.reservation(id)))
+    Ok(paid - stage.state.sales.paid_minor(stage.reservation(id)))
 }
 
 fn tiers(currency: &str, fee: i64) -> Value {
@@ -66,7 +66,7 @@ fn a_free_ticket_has_no_cancellation_fee_and_staff_charge_none() {
     let (other, _) = stage.buy(UserId::new(), &["A3"]);
     assert_eq!(refund_at(&mut stage, with_companion, &["A1", "A2"], 4 * HOUR), Ok(850));
     stage.cancel(other, None, true).unwrap();
-    assert_eq!(stage.show.paid_minor(stage.reservation(other)), 0);
+    assert_eq!(stage.state.sales.paid_minor(stage.reservation(other)), 0);
 }
 
 #[test]
@@ -132,7 +132,7 @@ fn a_hold_gets_no_more_tickets_of_a_category_of_other_channels() {
     set_terms(&mut stage, children_only(json!(["counter"])));
     let mut change = |seats: &[&str], by: UserId| {
         let change = ChangeSeats { reservation, seats: children(seats), by_staff: by == employee };
-        refused(stage.submit(request(Command::ChangeSeats(change), by)))
+        refused(stage.submit(request(ShowCommand::ChangeSeats(change).into(), by)))
     };
     assert_eq!(change(&["A3"], customer), not_offered());
     assert_eq!(change(&["A3"], employee), Ok(()));
@@ -148,9 +148,9 @@ fn only_staff_exchange_for_a_category_of_the_counter() {
     for (by, expected) in [(customer, not_offered()), (UserId::new(), Ok(()))] {
         let by_staff = by != customer;
         let trade_in =
-            Some(appraise(&stage.show, old, None, Some(by), by_staff, stage.now, stage.version).unwrap());
+            Some(appraise(&stage.state, old, None, Some(by), by_staff, stage.now, stage.version).unwrap());
         let reserve = Reserve {
-            id: ReservationId::new(stage.show.id(), stage.now, stage.chance()),
+            id: ReservationId::new(stage.state.id(), stage.now, stage.chance()),
             reference: "NEW".into(),
             customer: Some(customer),
             contact: None,
@@ -161,7 +161,7 @@ fn only_staff_exchange_for_a_category_of_the_counter() {
             by_staff,
             or_for_guest: None,
         };
-        let start = Command::Exchange(Box::new(ExchangeCommand::Start { reserve, trade_in }));
+        let start = ShowCommand::Exchange(Box::new(ExchangeCommand::Start { reserve, trade_in })).into();
         assert_eq!(refused(stage.submit(request(start, by))), expected);
     }
 }
@@ -176,7 +176,7 @@ fn taxes(rates: &[u32]) -> Value {
 
 /// The sum of each named tax over the receipts of an order.
 fn tax_by_name(stage: &Stage, id: ReservationId) -> Vec<i64> {
-    let receipts = stage.show.receipts_of(stage.reservation(id));
+    let receipts = stage.state.sales.receipts_of(stage.reservation(id));
     let parts: Vec<TaxPart> =
         receipts.iter().flat_map(|receipt| receipt.breakdown.taxes()).flat_map(|total| total.parts).collect();
     ["GST", "QST"]
@@ -199,7 +199,7 @@ fn each_tax_of_a_line_is_rounded_by_itself_and_refunded_completely() {
         let (id, payment) = stage.buy(UserId::new(), seats);
         let case = format!("{price} {currency}, {seats:?}");
         assert_eq!(
-            (stage.show.payments[&payment].amount, tax_by_name(&stage, id)),
+            (stage.state.sales.payments[&payment].amount, tax_by_name(&stage, id)),
             (total, expected.into()),
             "{case}"
         );
@@ -207,7 +207,7 @@ fn each_tax_of_a_line_is_rounded_by_itself_and_refunded_completely() {
             stage.cancel(id, Some(&[seat]), false).unwrap();
         }
         assert_eq!(
-            (stage.show.payments[&payment].remainder(), tax_by_name(&stage, id)),
+            (stage.state.sales.payments[&payment].remainder(), tax_by_name(&stage, id)),
             (0, vec![0, 0]),
             "{case}"
         );
@@ -246,7 +246,8 @@ fn the_taxes_within_a_gross_amount_are_those_that_were_added() {
         );
         let rate = terms.ticket_rate();
         for net in (-1_500..1_500).chain([100_000_000_007]) {
-            let each: Vec<i64> = rates.iter().map(|ppm| crate::pricing::tax::added(net, *ppm)).collect();
+            let each: Vec<i64> =
+                rates.iter().map(|ppm| crate::sales::pricing::tax::added(net, *ppm)).collect();
             assert_eq!(rate.split(net + rate.added(net)), each, "{net} at {rates:?}");
         }
     }
@@ -257,12 +258,16 @@ fn the_rate_of_one_show_outlasts_changes_of_the_card_and_leaves_orders_alone() {
     let mut stage = stage_with("EUR", 1_000, json!({"prices_exclude_tax": true, "ticket_tax_ppm": 70_000}));
     let (before, _) = stage.buy(UserId::new(), &["B1"]);
     let ticket_tax = Some(Some(TaxRate { tax_ppm: 190_000, taxes: Vec::new() }));
-    stage.execute(Command::ChangeShow(ChangeShow { ticket_tax, ..ChangeShow::default() }));
+    stage.execute(ShowCommand::ChangeShow(ChangeShow { ticket_tax, ..ChangeShow::default() }));
     let card = json!({"prices_exclude_tax": true, "ticket_tax_ppm": 50_000});
     assert_eq!(set_terms(&mut stage, card.clone()), Decision::Already);
     let (own, _) = stage.buy(UserId::new(), &["B2"]);
     let terms = Some(terms_in("EUR", card).stored());
-    stage.execute(Command::ChangeShow(ChangeShow { terms, ticket_tax: Some(None), ..ChangeShow::default() }));
+    stage.execute(ShowCommand::ChangeShow(ChangeShow {
+        terms,
+        ticket_tax: Some(None),
+        ..ChangeShow::default()
+    }));
     let (after, _) = stage.buy(UserId::new(), &["B3"]);
     assert_eq!([before, own, after].map(|id| stage.reservation(id).total_minor()), [1_605, 1_785, 1_575]);
 }

@@ -14,7 +14,7 @@ fn sold_out() -> (Stage, [ReservationId; 3]) {
 
 fn apply(stage: &mut Stage, customer: UserId, wish: Wish, origin: Option<Origin>) -> Result<(), Refusal> {
     let application = Application { customer, wish, origin, reference: "WAIT".into(), chance: 1 };
-    refused(stage.execute(Command::Waiting(WaitingCommand::Join(application))))
+    refused(stage.execute(ShowCommand::Waiting(WaitingCommand::Join(application))))
 }
 
 fn seats(seats: u8) -> Wish {
@@ -28,17 +28,19 @@ fn join(stage: &mut Stage, count: u8) -> UserId {
 }
 
 fn queue(stage: &Stage) -> Vec<UserId> {
-    stage.show.waiting.queue().map(|entry| entry.application.customer).collect()
+    stage.state.waiting.queue().map(|entry| entry.application.customer).collect()
 }
 
 fn offer(stage: &Stage, customer: UserId) -> ReservationId {
-    let Progress::Offered(id) = stage.show.waiting.of(customer).unwrap().progress else { panic!("no offer") };
+    let Progress::Offered(id) = stage.state.waiting.of(customer).unwrap().progress else {
+        panic!("no offer")
+    };
     id
 }
 
 fn offered(stage: &Stage, customer: UserId) -> Vec<&str> {
     let lines = stage.reservation(offer(stage, customer)).seats.iter();
-    lines.map(|line| stage.show.plan.place(line.seat).name).collect()
+    lines.map(|line| stage.state.plan.place(line.seat).name).collect()
 }
 
 #[test]
@@ -47,7 +49,7 @@ fn returned_seats_go_to_the_first_entry_that_they_serve_and_on_after_a_refusal_o
     let [large, first, second, third, fourth] = [3, 2, 2, 1, 1].map(|count| join(&mut stage, count));
     stage.cancel(order, None, false).unwrap();
     assert_eq!(offered(&stage, first), ["A3", "A4"]);
-    assert_eq!(stage.show.next_deadline(), Some(stage.now + SignedDuration::from_hours(6)));
+    assert_eq!(stage.state.sales.next_deadline(), Some(stage.now + SignedDuration::from_hours(6)));
     assert_eq!(stage.reserve(UserId::new(), &["A3"]), Err(Refusal::SeatsUnavailable(vec!["A3".into()])));
     assert_eq!(stage.change(offer(&stage, first), &["A1", "A3", "A4"]), Err(Refusal::SeatLimit { limit: 2 }));
 
@@ -87,8 +89,8 @@ fn a_wheelchair_place_goes_only_to_somebody_who_needs_it() {
 #[test]
 fn a_paused_canceled_or_begun_show_makes_no_offers() {
     let endings: [fn(&mut Stage); 3] = [
-        |stage| drop(stage.execute(Command::Waiting(WaitingCommand::Pause(true)))),
-        |stage| drop(stage.execute(Command::CancelShow { reason: "x".into() })),
+        |stage| drop(stage.execute(ShowCommand::Waiting(WaitingCommand::Pause(true)))),
+        |stage| drop(stage.execute(ShowCommand::CancelShow { reason: "x".into() })),
         |stage| stage.pass(24 * 3_600),
     ];
     for (n, end) in endings.into_iter().enumerate() {
@@ -98,7 +100,7 @@ fn a_paused_canceled_or_begun_show_makes_no_offers() {
         apply(&mut stage, UserId::new(), seats(1), None).unwrap_err();
         stage.cancel(order, None, true).unwrap();
         assert_eq!(queue(&stage), [customer]);
-        stage.execute(Command::Waiting(WaitingCommand::Pause(false)));
+        stage.execute(ShowCommand::Waiting(WaitingCommand::Pause(false)));
         assert_eq!((queue(&stage).is_empty(), faults(&stage)), (n == 0, vec![]));
     }
 }
@@ -111,7 +113,7 @@ fn the_list_is_limited_for_a_customer_an_address_and_a_show() {
     assert_eq!(apply(&mut stage, customer, seats(11), None), Err(Refusal::SeatLimit { limit: 10 }));
     for _ in 0..5 {
         apply(&mut stage, customer, seats(1), None).unwrap();
-        stage.execute(Command::Waiting(WaitingCommand::Leave(customer)));
+        stage.execute(ShowCommand::Waiting(WaitingCommand::Leave(customer)));
     }
     assert_eq!(apply(&mut stage, customer, seats(1), None), no(Obstacle::JoinedTooOften));
     for (origin, room, obstacle) in

@@ -4,9 +4,9 @@
 use std::collections::BTreeMap;
 
 use domain::Method;
-use domain::baskets::{Goods, Intent, NewCard, Part, PartStatus, Share, Status, Use};
-use domain::book::Worth;
-use types::ShowId;
+use domain::baskets::{Intent, NewCard, Part, PartGoods, PartStatus, Share, Status, Use};
+use domain::gift_book::Worth;
+use types::JournalId;
 
 use super::Sale;
 use crate::cash::in_coins;
@@ -14,7 +14,7 @@ use crate::{Booking, Ledger};
 
 impl Ledger {
     /// Where `journals` contradict the decisions of this day, which was read before them. Missing journals are skipped.
-    pub fn unfollowed_decisions(&self, journals: &BTreeMap<ShowId, Ledger>) -> Vec<String> {
+    pub fn unfollowed_decisions(&self, journals: &BTreeMap<JournalId, Ledger>) -> Vec<String> {
         let mut found = Vec::new();
         for (id, decision) in
             self.baskets.decisions.iter().filter(|(_, decision)| decision.status != Status::Begun)
@@ -29,10 +29,10 @@ impl Ledger {
     }
 
     /// The parts in this journal for which their day, which was read after it, has no intent or no such decision.
-    pub fn undecided_parts(&self, day_id: ShowId, day: &Ledger) -> Vec<String> {
+    pub fn undecided_parts(&self, day_id: JournalId, day: &Ledger) -> Vec<String> {
         let mut found = Vec::new();
         for ((basket, id), status) in
-            self.baskets.parts.iter().filter(|((basket, _), _)| basket.show() == day_id)
+            self.baskets.parts.iter().filter(|((basket, _), _)| basket.journal() == day_id)
         {
             let decision = day.baskets.decisions.get(basket).filter(|decision| {
                 decision.intent.iter().flat_map(|intent| &intent.parts).any(|part| part.reservation == *id)
@@ -53,7 +53,7 @@ struct Decided<'a> {
     intent: &'a Intent,
     is_sold: bool,
     is_finished: bool,
-    journals: &'a BTreeMap<ShowId, Ledger>,
+    journals: &'a BTreeMap<JournalId, Ledger>,
 }
 
 impl Decided<'_> {
@@ -66,12 +66,12 @@ impl Decided<'_> {
     }
 
     fn part(&self, part: &Part) -> Option<String> {
-        let (id, journal) = (part.reservation, self.journals.get(&part.reservation.show())?);
+        let (id, journal) = (part.reservation, self.journals.get(&part.reservation.journal())?);
         let why = match (self.is_sold, journal.baskets.parts.get(&(self.intent.id, id))) {
             (true, Some(PartStatus::Sold)) => (!self.is_as_planned(part, journal.baskets.sales.get(&id)?))
                 .then_some("has other goods or payments")?,
             (false, Some(PartStatus::Released)) => {
-                let is_undone = part.goods == Goods::Reservation
+                let is_undone = part.goods == PartGoods::Reservation
                     || journal.bookings.get(&id).is_none_or(Booking::is_over);
                 (!is_undone).then_some("is not canceled")?
             }
@@ -85,11 +85,11 @@ impl Decided<'_> {
     fn is_as_planned(&self, part: &Part, sale: &Sale) -> bool {
         (&sale.shares, &sale.uses) == (&part.shares, &part.vouchers)
             && (sale.tickets, sale.cashier) == (Some(part.tickets), Some(self.intent.cashier))
-            && !matches!(&part.goods, Goods::Items { items, .. } if *items != sale.items)
+            && !matches!(&part.goods, PartGoods::Items { items, .. } if *items != sale.items)
     }
 
     fn card(&self, &NewCard { id, tender, .. }: &NewCard) -> Option<String> {
-        let book = self.journals.get(&id.show())?;
+        let book = self.journals.get(&id.journal())?;
         let why = match book.gift_codes.issued.get(&id) {
             None => (self.is_sold && self.is_finished).then_some("is not issued")?,
             Some(_) if !self.is_sold => "is issued",
@@ -106,7 +106,7 @@ impl Decided<'_> {
 
     fn debit(&self, share: &Share) -> Option<String> {
         let card = share.card?;
-        let book = &self.journals.get(&card.show())?.gift_codes;
+        let book = &self.journals.get(&card.journal())?.gift_codes;
         if self.is_sold {
             let is_taken = book.taken.get(&share.payment) == Some(&(card, share.amount));
             return (!is_taken).then(|| format!("{card} has not paid {}", share.amount));
@@ -117,7 +117,7 @@ impl Decided<'_> {
     }
 
     fn voucher(&self, &Use { redemption, voucher, .. }: &Use) -> Option<String> {
-        let book = &self.journals.get(&voucher.show())?.gift_codes;
+        let book = &self.journals.get(&voucher.journal())?.gift_codes;
         if self.is_sold {
             return (book.redeemed.get(&redemption) != Some(&voucher))
                 .then(|| format!("{voucher} is not redeemed"));
@@ -130,7 +130,7 @@ impl Decided<'_> {
     fn cash(&self) -> Option<String> {
         let (mut value, mut booked) = (0_i64, 0_i64);
         for share in self.intent.shares().filter(|share| share.method == Method::Cash) {
-            let charge = self.journals.get(&share.payment.show())?.charges.get(&share.payment)?;
+            let charge = self.journals.get(&share.payment.journal())?.charges.get(&share.payment)?;
             value = value.saturating_add(share.amount);
             booked = booked.saturating_add(charge.in_coins(charge.amount));
         }

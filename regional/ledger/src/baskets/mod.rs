@@ -6,8 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use domain::baskets::{BasketEvent, Intent, PartStatus, Share, Status, Tender, Use};
 use domain::vouchers::VoucherEvent;
-use domain::{CommandRecord, Event, Method, OrderedItem, Show};
-use types::{BasketId, GiftCodeId, PaymentId, ReservationId, ShowId, UserId};
+use domain::{CommandRecord, Day, Event, GiftBook, Method, OrderedItem, Sales};
+use types::{BasketId, GiftCodeId, JournalId, PaymentId, ReservationId, UserId};
 
 use crate::{Fault, Ledger};
 
@@ -85,19 +85,19 @@ impl Baskets {
 
 impl Ledger {
     /// The business days of all baskets that this journal names.
-    pub fn days(&self) -> BTreeSet<ShowId> {
+    pub fn days(&self) -> BTreeSet<JournalId> {
         let of_parts = self.baskets.parts.keys().map(|(basket, _)| basket);
-        self.baskets.decisions.keys().chain(of_parts).map(|basket| basket.show()).collect()
+        self.baskets.decisions.keys().chain(of_parts).map(|basket| basket.journal()).collect()
     }
 
     /// The journals in which the baskets of this day have parts, cards or vouchers.
-    pub fn journals_of_baskets(&self) -> BTreeSet<ShowId> {
+    pub fn journals_of_baskets(&self) -> BTreeSet<JournalId> {
         let mut journals = BTreeSet::new();
         for intent in self.baskets.intents() {
-            journals.extend(intent.parts.iter().map(|part| part.reservation.show()));
-            journals.extend(intent.cards.iter().map(|card| card.id.show()));
-            journals.extend(intent.shares().filter_map(|share| Some(share.card?.show())));
-            journals.extend(intent.uses().map(|used| used.voucher.show()));
+            journals.extend(intent.parts.iter().map(|part| part.reservation.journal()));
+            journals.extend(intent.cards.iter().map(|card| card.id.journal()));
+            journals.extend(intent.shares().filter_map(|share| Some(share.card?.journal())));
+            journals.extend(intent.uses().map(|used| used.voucher.journal()));
         }
         journals
     }
@@ -178,10 +178,18 @@ impl Ledger {
         }
     }
 
-    /// Whether the fold has the same decisions and parts, and has booked the money of the new cards.
-    pub(crate) fn baskets_agree_with(&self, show: &Show) -> bool {
+    pub(crate) fn decisions_agree_with(&self, day: &Day) -> bool {
         let own = self.baskets.decisions.iter().map(|(id, own)| (*id, own.status, own.is_finished));
-        let received = show.movements(0).filter(|moved| moved.payment.is_none() && moved.amount.amount > 0);
+        day.baskets.all().map(|basket| (basket.id, basket.status, basket.is_finished)).eq(own)
+    }
+
+    pub(crate) fn parts_agree_with(&self, sales: &Sales) -> bool {
+        sales.parts == self.baskets.parts
+    }
+
+    /// Whether the fold has booked the money of the new cards.
+    pub(crate) fn cards_agree_with(&self, book: &GiftBook) -> bool {
+        let received = book.movements(0).filter(|moved| moved.payment.is_none() && moved.amount.amount > 0);
         let received: BTreeMap<_, _> = received
             .map(|moved| ((String::from(moved.reference), moved.method == Method::Cash), moved.amount.amount))
             .collect();
@@ -189,8 +197,6 @@ impl Ledger {
             [true, false].map(|is_cash| received.get(&(id.to_string(), is_cash)).copied().unwrap_or(0))
                 == [tender.cash.saturating_add(tender.rounding), tender.terminal]
         };
-        show.baskets().all().map(|basket| (basket.id, basket.status, basket.is_finished)).eq(own)
-            && show.baskets().parts == self.baskets.parts
-            && self.baskets.cards.iter().all(is_booked)
+        self.baskets.cards.iter().all(is_booked)
     }
 }

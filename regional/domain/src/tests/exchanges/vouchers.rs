@@ -4,7 +4,7 @@ use types::RedemptionId;
 
 use super::super::gift_codes::TestBook;
 use super::*;
-use crate::book::{BookCommand, GiftCode};
+use crate::gift_book::{BookCommand, GiftCode};
 use crate::vouchers::{Discount, DiscountType, RedemptionStatus, VoucherCommand};
 
 type Seats = &'static [&'static str];
@@ -25,21 +25,21 @@ fn voucher(book: &TestBook) -> GiftCode {
 }
 
 fn redeem(book: &mut TestBook, stage: &mut Stage, reservation: ReservationId, discount: Discount) {
-    let (id, voucher) = (RedemptionId::new(stage.show.id(), stage.now, stage.chance()), book.voucher);
+    let (id, voucher) = (RedemptionId::new(stage.state.id(), stage.now, stage.chance()), book.voucher);
     let request = VoucherCommand::Request { id, reservation, voucher, discount };
-    refused(stage.execute(Command::Voucher(request))).unwrap();
+    refused(stage.execute(ShowCommand::Voucher(request))).unwrap();
     book.answer(stage, BookCommand::Redeem { redemption: id, voucher });
 }
 
 /// Returns the uses that the show no longer needs, with every call made twice. The result is the number of uses left.
 fn settle(book: &mut TestBook, stage: &mut Stage) -> i64 {
-    for (id, redemption) in stage.show.redemptions.clone() {
+    for (id, redemption) in stage.state.redemptions.clone() {
         if redemption.status == RedemptionStatus::Returning {
             (0..2).for_each(|_| book.send(redemption.release(stage.version)));
-            stage.execute(Command::Voucher(VoucherCommand::Return(id)));
+            stage.execute(ShowCommand::Voucher(VoucherCommand::Return(id)));
         }
     }
-    assert!(Claim::all_of(&stage.show).iter().all(|claim| claim.holds(book.state())));
+    assert!(Claim::all_of(&stage.journal_state()).iter().all(|claim| claim.holds(book.state())));
     assert_eq!((faults(stage), faults(&book.stage)), (Vec::new(), Vec::new()));
     voucher(book).left
 }
@@ -92,7 +92,7 @@ fn a_voucher_stays_on_a_seat_that_gets_another_category() {
         .into_iter()
         .for_each(|discount| redeem(&mut book, &mut stage, reservation, discount));
     let seats = vec![("A3".into(), Some("child".into()))];
-    stage.execute(Command::ChangeSeats(ChangeSeats { reservation, seats, by_staff: false }));
+    stage.execute(ShowCommand::ChangeSeats(ChangeSeats { reservation, seats, by_staff: false }));
     assert_eq!((stage.reservation(reservation).total_minor(), settle(&mut book, &mut stage)), (350, 1));
 }
 
@@ -118,7 +118,7 @@ fn a_voucher_moves_along_in_exchanges_and_returns_once() {
 #[test]
 fn a_ticket_that_a_voucher_made_free_is_exchanged_without_a_fee() {
     let (mut book, mut cinema) = (TestBook::new(), Cinema::new());
-    let id = cinema.stages[0].show.plan.facts.cinema;
+    let id = cinema.stages[0].state.plan.facts.cinema;
     for stage in &mut cinema.stages {
         *stage = Stage::of(Created { terms: Some(Box::new(terms())), cinema: id, ..facts() });
     }
@@ -157,7 +157,8 @@ fn a_voucher_without_a_new_seat_returns_from_the_old_show() {
 #[test]
 fn until_the_upgrade_is_finished_a_voucher_returns_as_before() {
     let (mut book, mut cinema) = (TestBook::new(), Cinema::new());
-    cinema.stages.iter_mut().chain([&mut book.stage]).for_each(|stage| stage.version = 2);
+    cinema.stages.iter_mut().for_each(|stage| stage.version = 2);
+    book.stage.version = 2;
     let held = cinema.stages[1].reserve(UserId::new(), &["B1"]).unwrap();
     redeem(&mut book, &mut cinema.stages[1], held, percent(50));
     cinema.stages[1].change(held, &["B2"]).unwrap();
@@ -178,8 +179,8 @@ fn a_use_that_the_cinema_returns_lasts_four_weeks_more() {
     assert_eq!(cinema.outcome(&mut book), (500, 1));
     assert!(!voucher(&book).is_usable(book.stage.now), "the customer's own cancellation extends nothing");
 
-    cinema.stages[1].execute(Command::CancelShow { reason: "flood".into() });
-    cinema.stages[1].execute(Command::CancelRest { limit: 9, chance: 77 });
+    cinema.stages[1].execute(ShowCommand::CancelShow { reason: "flood".into() });
+    cinema.stages[1].execute(ShowCommand::CancelRest { limit: 9, chance: 77 });
     assert_eq!(cinema.outcome(&mut book), (0, 2));
     book.stage.pass(28 * DAY - 1);
     for _ in 0..2 {
@@ -200,8 +201,8 @@ fn a_use_is_extended_after_a_change_of_time_and_after_a_cancellation_by_staff() 
         let (mut book, mut cinema) = (TestBook::new(), Cinema::new());
         let order = cinema.buy_with(&mut book, &["A3"], &[percent(50)]);
         let stage = &mut cinema.stages[0];
-        let starts_at = (!by_staff).then(|| stage.show.starts_at + SignedDuration::from_hours(1));
-        stage.execute(Command::ChangeShow(ChangeShow { starts_at, ..ChangeShow::default() }));
+        let starts_at = (!by_staff).then(|| stage.state.starts_at + SignedDuration::from_hours(1));
+        stage.execute(ShowCommand::ChangeShow(ChangeShow { starts_at, ..ChangeShow::default() }));
         stage.cancel(order, None, by_staff).unwrap();
         settle(&mut book, stage);
         book.stage.pass(27 * DAY);
@@ -214,8 +215,8 @@ fn the_right_after_a_change_of_time_stays_with_other_seats_of_that_show() {
     for (to, is_refunded) in [(0, true), (1, false)] {
         let mut cinema = Cinema::new();
         let old = cinema.buy(&["A3"]);
-        let starts_at = Some(cinema.stages[0].show.starts_at - SignedDuration::from_mins(1));
-        cinema.stages[0].execute(Command::ChangeShow(ChangeShow { starts_at, ..ChangeShow::default() }));
+        let starts_at = Some(cinema.stages[0].state.starts_at - SignedDuration::from_mins(1));
+        cinema.stages[0].execute(ShowCommand::ChangeShow(ChangeShow { starts_at, ..ChangeShow::default() }));
         cinema.pass(DAY - 300);
         let new = cinema.exchange(old, to, &["A4"]).unwrap();
         assert_eq!((cinema.finish(), cinema.status(new)), ((1_000, 0), ReservationStatus::Paid));
@@ -244,13 +245,13 @@ fn run_story(story: &[(u8, u8, usize, usize)]) {
             0..=2 => known.extend(cinema.exchange(id, show, seats)),
             3 | 4 => cinema.pay(id),
             5 | 6 => cinema.reconcile(show, action == 5),
-            7 => drop(cinema.stage(id.show()).cancel(id, Some(&seats[..1]), false)),
-            8 => drop(cinema.stage(id.show()).change(id, seats)),
+            7 => drop(cinema.stage(id.journal()).cancel(id, Some(&seats[..1]), false)),
+            8 => drop(cinema.stage(id.journal()).change(id, seats)),
             _ => cinema.pass(300),
         }
     }
     let (paid, left) = cinema.outcome(&mut book);
-    let reservations = cinema.stages.iter().flat_map(|stage| stage.show.reservations.values());
+    let reservations = cinema.stages.iter().flat_map(|stage| stage.state.sales.reservations.values());
     let sold = reservations.filter(|r| r.status == ReservationStatus::Paid).flat_map(|r| &r.value().seats);
     let (price, uses) =
         sold.fold((0, 0), |sum, line| (sum.0 + line.amount, sum.1 + i64::from(line.discount > 0)));

@@ -17,15 +17,15 @@ fn late() -> Stage {
 fn cancel_rest(stage: &mut Stage, limit: usize) -> usize {
     let step = |_: &usize| {
         let chance = stage.chance();
-        stage.execute(Command::CancelRest { limit, chance }) == Decision::Already
+        stage.execute(ShowCommand::CancelRest { limit, chance }) == Decision::Already
     };
     let entries = (0..9).find(step).unwrap();
-    assert!(!stage.show.is_being_canceled());
+    assert!(!stage.state.is_being_canceled());
     entries
 }
 
 fn cancel_show(stage: &mut Stage) {
-    stage.execute(Command::CancelShow { reason: "no power".into() });
+    stage.execute(ShowCommand::CancelShow { reason: "no power".into() });
 }
 
 #[test]
@@ -41,7 +41,7 @@ fn ended_orders_get_their_fees_back_in_batches() {
         assert_eq!(orders.map(|id| kept(&stage, id)), [700; 3]);
         stage.version = 3;
         cancel_show(&mut stage);
-        assert!(steps::waiting(&stage.show, Timestamp::MAX).called_off);
+        assert!(stage.jobs().contains(&Job::CancelShow));
         assert_eq!(cancel_rest(&mut stage, 2), 2);
         let returned = [(LineKind::Fee, -1, -100, -16), (LineKind::CancellationFee, 0, -600, -39)];
         assert_eq!(last_receipt(&stage, orders[0]), returned);
@@ -56,20 +56,20 @@ fn so_does_an_order_whose_only_seat_was_exchanged() {
     let new = exchange(&mut stage, old, "B1", "B2");
     let difference = stage.start_payment(new, Method::Card).unwrap();
     stage.settle(difference, Outcome::Completed);
-    let take = ExchangeCommand::Take(stage.show.take_for(payment_id(new)).unwrap(), stage.refund_id());
-    stage.execute(Command::Exchange(Box::new(take)));
+    let take = ExchangeCommand::Take(stage.state.take_for(payment_id(new)).unwrap(), stage.refund_id());
+    stage.execute(ShowCommand::Exchange(Box::new(take)));
     stage.settle(payment_id(new), Outcome::Completed);
     assert_eq!((kept(&stage, old), kept(&stage, new)), (700, 1_300));
     cancel_show(&mut stage);
     cancel_rest(&mut stage, 9);
-    assert_eq!((stage.show.payments[&payment].refunded, remains(&stage)), (700, BTreeMap::new()));
+    assert_eq!((stage.state.sales.payments[&payment].refunded, remains(&stage)), (700, BTreeMap::new()));
 }
 
 #[test]
 fn food_that_was_handed_out_stays_paid() {
     let mut stage = late();
     let (reservation, _) = buy(&mut stage, &["B1"], &[("beer", 1)]);
-    stage.execute(Command::HandOutItems { reservation });
+    stage.execute(ShowCommand::HandOutItems { reservation });
     stage.cancel(reservation, None, false).unwrap();
     cancel_show(&mut stage);
     assert_eq!((cancel_rest(&mut stage, 9), kept(&stage, reservation)), (1, 500));

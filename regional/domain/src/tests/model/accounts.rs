@@ -56,7 +56,7 @@ impl Accounts {
     /// Adds the movements of the new entries, which must all be from `now`. Returns the orders that got a receipt.
     pub fn read(&mut self, show: &Show, now: Timestamp) -> Result<Vec<ReservationId>, String> {
         let (money, lines): (Vec<_>, Vec<_>) =
-            (show.movements(self.seq).collect(), show.line_movements(self.seq).collect());
+            (show.sales.movements(self.seq).collect(), show.sales.line_movements(self.seq).collect());
         if money.iter().map(|m| m.at).chain(lines.iter().map(|m| m.at)).any(|at| at != now) {
             return Err(format!("not booked at {now}: {money:?}, {lines:?}"));
         }
@@ -66,8 +66,10 @@ impl Accounts {
             }
         }
         let (mut changed, mut found) = (Vec::new(), 0);
-        for order in show.reservations.values().filter(|r| !lines.is_empty() && r.updated_at.time() == now) {
-            for receipt in show.receipts_of(&order) {
+        for order in
+            show.sales.reservations.values().filter(|r| !lines.is_empty() && r.updated_at.time() == now)
+        {
+            for receipt in show.sales.receipts_of(&order) {
                 let own: Vec<_> = lines.iter().filter(|line| line.receipt == receipt.number).collect();
                 if own.is_empty() {
                     continue;
@@ -92,20 +94,21 @@ impl Accounts {
         }
         self.money.extend(money);
         self.lines.extend(lines);
-        self.seq = show.seq;
+        self.seq = show.head.seq;
         Ok(changed)
     }
 
     /// All movements are still those that were read when they were new.
     pub fn past_is_unchanged(&self, show: &Show) -> Result<(), String> {
-        let all: (Vec<_>, Vec<_>) = (show.movements(0).collect(), show.line_movements(0).collect());
+        let all: (Vec<_>, Vec<_>) =
+            (show.sales.movements(0).collect(), show.sales.line_movements(0).collect());
         let (now, then) = (format!("{all:?}"), format!("{:?}", (&self.money, &self.lines)));
         if now == then { Ok(()) } else { Err(format!("the movements\n{then}\nbecame\n{now}")) }
     }
 
     /// The movements of each payment add up to zero.
     pub fn has_no_money(&self, show: &Show) -> Result<(), String> {
-        for payment in show.payments.values() {
+        for payment in show.sales.payments.values() {
             let [other, cash] =
                 [false, true].map(|is_cash| self.takings.0.get(&(payment.id, is_cash)).copied().unwrap_or(0));
             let own = self.money.iter().filter(|movement| movement.payment == Some(payment.id));
@@ -129,7 +132,7 @@ impl Accounts {
 
 /// The receipts of an order add up to zero also in the columns that no movement has.
 pub fn receipts_cancel_out(show: &Show, id: ReservationId) -> Result<(), String> {
-    let receipts = show.receipts_of(&show.reservations[&id]);
+    let receipts = show.sales.receipts_of(&show.sales.reservations[&id]);
     let lines: Vec<_> = receipts.iter().flat_map(|receipt| &receipt.breakdown.lines).collect();
     let mut stated = Rows::default();
     for line in &lines {

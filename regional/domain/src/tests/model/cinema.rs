@@ -3,19 +3,20 @@
 //! never becomes a debt, and in the end all money and every use of a voucher are back.
 
 use proptest::prelude::*;
-use types::{GiftCodeId, Money, ShowId};
+use types::{GiftCodeId, JournalId, Money, ShowId};
 
 use super::super::*;
 use super::accounts::{Accounts, receipts_cancel_out};
 use super::closing::{ROUNDS, by_manager};
 use super::run::{SNAPSHOT_EVERY, Tally};
 use super::story::{Facts, LATEST, Step, parts_about_money, seats_of, unlimited_facts};
-use crate::book::{Book, BookCommand, BookEvent, CodeDigest, Issue, PaidWith, VoucherUse, Worth};
 use crate::exchange::{ExchangeCommand, appraise};
+use crate::gift_book::{BookCommand, CodeDigest, GiftBook, Issue, PaidWith, VoucherUse, Worth};
+use crate::movements::Movement;
 use crate::versions::MONEY;
 use crate::vouchers::{RedemptionStatus, VoucherCommand};
 
-const BOOK: usize = 2;
+const SHOWS: usize = 2;
 
 #[derive(Clone, Debug)]
 pub enum Deed {
@@ -52,49 +53,55 @@ pub fn stories(steps: usize) -> impl Strategy<Value = (Facts, Vec<Deed>)> {
 }
 
 struct Cinema<'a> {
-    /// Two shows with the same prices, and the book.
-    stages: [Stage; 3],
-    accounts: [Accounts; 3],
+    /// Shows with the same prices.
+    stages: [Stage; SHOWS],
+    accounts: [Accounts; SHOWS],
+    book: Stage<GiftBook>,
+    /// The movements of the book, as they were when they were new.
+    card_sales: Vec<Movement>,
     tally: &'a mut Tally,
 }
 
 pub fn run_case(facts: &Facts, deeds: &[Deed], tally: &mut Tally) -> Result<(), String> {
     let first = Facts { version: MONEY, ..facts.clone() }.created();
     let second = Created { show: ShowId::new(&first.home), ..first.clone() };
-    let stages = [Stage::of(first.clone()), Stage::of(second), book_of(&first)];
-    let mut cinema = Cinema { stages, accounts: Default::default(), tally };
+    let stages = [Stage::of(first.clone()), Stage::of(second)];
+    let mut cinema = Cinema {
+        stages,
+        accounts: Default::default(),
+        book: Stage::book(&first),
+        card_sales: Vec::new(),
+        tally,
+    };
     for (at, deed) in deeds.iter().enumerate() {
         cinema.act(deed).map_err(|why| format!("step {at}: {why}"))?;
         if at % SNAPSHOT_EVERY == SNAPSHOT_EVERY - 1 {
             cinema.stages.iter_mut().for_each(Stage::restore_from_snapshot);
+            cinema.book.restore_from_snapshot();
         }
     }
     cinema.close().map_err(|why| format!("at the end: {why}"))?;
-    if !cinema.stages.iter().all(Stage::equals_replay) {
+    if !cinema.stages.iter().all(Stage::equals_replay) || !cinema.book.equals_replay() {
         return Err("a state from snapshots differs from the replayed one".into());
     }
-    cinema.stages.iter().try_for_each(super::is_sound)
-}
-
-fn book_of(facts: &Created) -> Stage {
-    let opened =
-        BookEvent::Opened { cinema: facts.cinema, home: facts.home.clone(), currency: facts.currency };
-    let events = vec![Event::Book(Box::new(opened))];
-    let mut stage = Stage::new();
-    stage.journal =
-        vec![vec![CommandRecord { at: start(), by: None, key: None, trace: None, from: None, events }]];
-    stage.show = Show::fold(None, 1, &stage.journal[0]).unwrap().unwrap();
-    stage
+    cinema.stages.iter().try_for_each(super::is_sound)?;
+    super::is_sound(&cinema.book)
 }
 
 impl Cinema<'_> {
-    /// Returns whether the command had an effect.
-    fn submit(&mut self, at: usize, request: CommandRequest) -> Result<bool, String> {
+    fn align_clocks(&mut self) -> Timestamp {
         let now = self.stages.iter().map(|stage| stage.now).max().unwrap();
         self.stages.iter_mut().for_each(|stage| stage.now = now);
+        self.book.now = now;
+        now
+    }
+
+    /// Returns whether the command had an effect.
+    fn submit(&mut self, at: usize, request: CommandRequest) -> Result<bool, String> {
+        let now = self.align_clocks();
         let decision = self.stages[at].submit(request);
         self.tally.count(&decision);
-        self.accounts[at].read(&self.stages[at].show, now).map_err(|why| format!("{decision:?}: {why}"))?;
+        self.accounts[at].read(&self.stages[at].state, now).map_err(|why| format!("{decision:?}: {why}"))?;
         Ok(matches!(decision, Decision::Do(_)))
     }
 
@@ -104,14 +111,21 @@ impl Cinema<'_> {
     }
 
     fn tell_book(&mut self, command: BookCommand) -> Result<bool, String> {
-        self.send(BOOK, Command::Book(Box::new(command)))
+        let (now, seq) = (self.align_clocks(), self.book.state.head.seq);
+        let decision = self.book.execute(command);
+        self.tally.count(&decision);
+        if let Some(movement) = self.book.state.movements(seq).find(|movement| movement.at != now) {
+            return Err(format!("not booked at {now}: {movement:?}"));
+        }
+        self.card_sales.extend(self.book.state.movements(seq));
+        Ok(matches!(decision, Decision::Do(_)))
     }
 
     fn issue(&mut self, worth: Worth) -> Result<GiftCodeId, String> {
-        let book = &mut self.stages[BOOK];
-        let (chance, currency) = (book.chance(), book.show.plan.facts.currency);
+        let book = &mut self.book;
+        let (chance, currency) = (book.chance(), book.state.currency);
         let (id, bytes) =
-            (GiftCodeId::new(book.show.id(), book.now, chance), u128::from(chance).to_le_bytes());
+            (GiftCodeId::new(book.state.id(), book.now, chance), u128::from(chance).to_le_bytes());
         let key = Key { id: bytes, body: bytes };
         self.tell_book(BookCommand::Issue(Issue { id, digest: CodeDigest(bytes), key, currency, worth }))?;
         Ok(id)
@@ -132,21 +146,25 @@ impl Cinema<'_> {
     /// Submits the command of a story. A new voucher backs each redemption, and a new gift card each partial payment.
     /// Only [`Self::reconcile`] reports what the book and the other show have done.
     fn pass_on(&mut self, at: usize, mut request: CommandRequest) -> Result<(), String> {
-        let show = &self.stages[at].show;
+        let show = &self.stages[at].state;
         let is_internal = |payment: Option<WithId<'_, Payment>>| {
             payment.is_some_and(|payment| matches!(payment.method, Method::Exchange | Method::GiftCard))
         };
         match &mut request.command {
-            Command::SettlePayment { payment, .. } if is_internal(show.payments.get(payment)) => {
-                return Ok(());
-            }
-            Command::SettleRefund { refund, .. }
-                if is_internal(show.refunds.get(refund).map(|r| show.payment_of(&r))) =>
+            Command::Sales(SalesCommand::SettlePayment { payment, .. })
+                if is_internal(show.sales.payments.get(payment)) =>
             {
                 return Ok(());
             }
-            Command::Voucher(VoucherCommand::Return(_)) => return Ok(()),
-            Command::Voucher(VoucherCommand::Request { id, voucher, discount, .. }) => {
+            Command::Sales(SalesCommand::SettleRefund { refund, .. })
+                if is_internal(show.sales.refunds.get(refund).map(|r| show.sales.payment_of(&r))) =>
+            {
+                return Ok(());
+            }
+            Command::Show(ShowCommand::Voucher(VoucherCommand::Return(_))) => return Ok(()),
+            Command::Show(ShowCommand::Voucher(VoucherCommand::Request {
+                id, voucher, discount, ..
+            })) => {
                 let valid_until = Some(self.stages[at].now + SignedDuration::from_hours(1));
                 *voucher = self.issue(Worth::Voucher {
                     discount: *discount,
@@ -157,7 +175,7 @@ impl Cinema<'_> {
                 let redeem = BookCommand::Redeem { redemption: *id, voucher: *voucher };
                 return if self.submit(at, request)? { self.tell_book(redeem).map(|_| ()) } else { Ok(()) };
             }
-            Command::StartPayment(start) if start.limit.is_some() => {
+            Command::Sales(SalesCommand::StartPayment(start)) if start.limit.is_some() => {
                 start.method = Method::GiftCard;
                 let payment = start.id;
                 return if self.submit(at, request)? { self.debit(at, payment) } else { Ok(()) };
@@ -169,8 +187,8 @@ impl Cinema<'_> {
 
     /// Every third card is free, and is blocked after its use.
     fn debit(&mut self, at: usize, payment: PaymentId) -> Result<(), String> {
-        let show = &self.stages[at].show;
-        let amount: Money = show.plan.money(show.payments[&payment].amount);
+        let show = &self.stages[at].state;
+        let amount: Money = show.plan.money(show.sales.payments[&payment].amount);
         if amount.amount == 0 {
             return Ok(());
         }
@@ -188,7 +206,7 @@ impl Cinema<'_> {
 
     fn settle(&mut self, at: usize, payment: PaymentId, outcome: Outcome) -> Result<(), String> {
         let (chance, refund) = (self.stages[at].chance(), self.stages[at].refund_id());
-        self.send(at, Command::SettlePayment { payment, outcome, chance, refund }).map(|_| ())
+        self.send(at, SalesCommand::SettlePayment { payment, outcome, chance, refund }.into()).map(|_| ())
     }
 
     fn exchange(
@@ -203,9 +221,9 @@ impl Cinema<'_> {
         let (chance, now) =
             (self.stages[to].chance(), self.stages.iter().map(|stage| stage.now).max().unwrap());
         let (show, id) =
-            (&self.stages[from].show, ReservationId::new(self.stages[to].show.id(), now, chance));
+            (&self.stages[from].state, ReservationId::new(self.stages[to].state.id(), now, chance));
         let paid: Vec<_> =
-            show.reservations.values().rev().filter(|r| r.status == ReservationStatus::Paid).collect();
+            show.sales.reservations.values().rev().filter(|r| r.status == ReservationStatus::Paid).collect();
         let Some(old) = paid.get(which % paid.len().max(1)) else { return Ok(()) };
         let (old_id, old) = (old.id, old.value().clone());
         let names = seats_of(show, old_id, bits);
@@ -217,14 +235,14 @@ impl Cinema<'_> {
         let same = names
             .into_iter()
             .zip(&given)
-            .map(|(name, line)| (name, Some(show.category(line.category).to_owned())));
+            .map(|(name, line)| (name, Some(show.sales.category(line.category).to_owned())));
         let selection = match others {
             Some((_, count)) => Wanted::best(count.into()).selection,
             None => SeatSelection::Seats(same.collect()),
         };
         let has_order_fee = old.order.as_ref().is_some_and(|order| order.channel != SalesChannel::Counter);
         let is_plain = trade_in.fee == 0
-            && show.receipts_of(&old).len() == 1
+            && show.sales.receipts_of(&old).len() == 1
             && old.order.as_ref().is_none_or(|order| order.items.is_empty())
             && (given.len() == old.seats.len() || !has_order_fee);
         let reserve = Reserve {
@@ -240,11 +258,13 @@ impl Cinema<'_> {
             or_for_guest: None,
         };
         let credit = trade_in.credit.amount;
-        let start = Command::Exchange(Box::new(ExchangeCommand::Start { reserve, trade_in: Some(trade_in) }));
+        let start =
+            ShowCommand::Exchange(Box::new(ExchangeCommand::Start { reserve, trade_in: Some(trade_in) }))
+                .into();
         if !self.submit(to, CommandRequest { by, ..by_manager(start) })? {
             return Ok(());
         }
-        let new = &self.stages[to].show.reservations[&id];
+        let new = &self.stages[to].state.sales.reservations[&id];
         let prices = |lines: &[Line]| {
             let mut prices: Vec<i64> = lines.iter().map(|line| line.amount).collect();
             prices.sort_unstable();
@@ -261,15 +281,17 @@ impl Cinema<'_> {
 
     /// Does once what the shows wait for from each other and from the book. Returns whether there was anything.
     fn reconcile(&mut self) -> Result<bool, String> {
-        let entries = |cinema: &Self| cinema.stages.iter().map(|stage| stage.journal.len()).sum::<usize>();
+        let entries = |cinema: &Self| {
+            cinema.stages.iter().map(|stage| stage.journal.len()).sum::<usize>() + cinema.book.journal.len()
+        };
         let before = entries(self);
-        for at in 0..BOOK {
-            let show = &self.stages[at].show;
-            for take in show.payments.keys().filter_map(|id| show.take_for(id)).collect::<Vec<_>>() {
-                let (old, payment) = (self.index_of(take.trade_in.reservation.show()), take.payment);
+        for at in 0..SHOWS {
+            let show = &self.stages[at].state;
+            for take in show.sales.payments.keys().filter_map(|id| show.take_for(id)).collect::<Vec<_>>() {
+                let (old, payment) = (self.index_of(take.trade_in.reservation.journal()), take.payment);
                 let command = ExchangeCommand::Take(take, self.stages[old].refund_id());
-                self.send(old, Command::Exchange(Box::new(command)))?;
-                let outcome = match self.stages[old].show.has_transferred(payment) {
+                self.send(old, ShowCommand::Exchange(Box::new(command)).into())?;
+                let outcome = match self.stages[old].state.sales.has_transferred(payment) {
                     Some(true) => Outcome::Completed,
                     _ => Outcome::Failed { reason: "no".into(), declined: false },
                 };
@@ -277,13 +299,13 @@ impl Cinema<'_> {
             }
             self.settle_refunds(at)?;
             let returning = self.stages[at]
-                .show
+                .state
                 .redemptions
                 .iter()
                 .filter(|(_, r)| r.status == RedemptionStatus::Returning);
             for (id, release) in returning.map(|(id, r)| (*id, r.release(MONEY))).collect::<Vec<_>>() {
                 self.release(release)?;
-                self.send(at, Command::Voucher(VoucherCommand::Return(id)))?;
+                self.send(at, ShowCommand::Voucher(VoucherCommand::Return(id)).into())?;
             }
         }
         Ok(entries(self) > before)
@@ -298,25 +320,26 @@ impl Cinema<'_> {
             return Err(format!("{redemption} returns twice"));
         };
         self.tell_book(command)?;
-        let (voucher, now) = (self.book().codes[&voucher], self.stages[BOOK].now);
+        let (voucher, now) = (self.book().codes[&voucher], self.book.now);
         let usable = [27, 29].map(|days| voucher.is_usable(now + SignedDuration::from_hours(days * 24)));
         let is_right = usable == [matches!(command, BookCommand::Restore { .. }), false];
         if is_right { Ok(()) } else { Err(format!("{command:?} left {voucher:?}")) }
     }
 
-    fn book(&self) -> &Book {
-        self.stages[BOOK].show.book.as_ref().unwrap()
+    fn book(&self) -> &GiftBook {
+        &self.book.state
     }
 
     fn settle_refunds(&mut self, at: usize) -> Result<(), String> {
-        let show = &self.stages[at].show;
-        let open = show.refunds.values().filter(|refund| refund.is_open());
-        let open = open.map(|r| (r.id, r.amount, show.payment_of(&r).id, show.payment_of(&r).method));
+        let show = &self.stages[at].state;
+        let open = show.sales.refunds.values().filter(|refund| refund.is_open());
+        let open =
+            open.map(|r| (r.id, r.amount, show.sales.payment_of(&r).id, show.sales.payment_of(&r).method));
         for (refund, amount, payment, method) in open.collect::<Vec<_>>() {
-            let is_done = if let Some((old, put_back)) = self.stages[at].show.put_back_for(refund) {
+            let is_done = if let Some((old, put_back)) = self.stages[at].state.sales.put_back_for(refund) {
                 let old = self.index_of(old);
                 let command = ExchangeCommand::PutBack(put_back, self.stages[old].refund_id());
-                self.send(old, Command::Exchange(Box::new(command)))?
+                self.send(old, ShowCommand::Exchange(Box::new(command)).into())?
             } else if method == Method::GiftCard {
                 self.tell_book(BookCommand::PutBack { refund, payment, amount })?
             } else {
@@ -325,13 +348,13 @@ impl Cinema<'_> {
             if !is_done {
                 return Err(format!("{refund} of {method:?} becomes a debt"));
             }
-            self.send(at, Command::SettleRefund { refund, failed: None })?;
+            self.send(at, SalesCommand::SettleRefund { refund, failed: None }.into())?;
         }
         Ok(())
     }
 
-    fn index_of(&self, show: ShowId) -> usize {
-        self.stages.iter().position(|stage| stage.show.id() == show).unwrap()
+    fn index_of(&self, show: JournalId) -> usize {
+        self.stages.iter().position(|stage| stage.id() == show).unwrap()
     }
 
     fn close(&mut self) -> Result<(), String> {
@@ -339,15 +362,15 @@ impl Cinema<'_> {
         for round in ROUNDS {
             // Each exchange of a chain needs a pass.
             while self.reconcile()? {}
-            for at in 0..BOOK {
+            for at in 0..SHOWS {
                 self.stages[at].now = self.stages[0].now;
                 let requested = self.stages[at]
-                    .show
+                    .state
                     .redemptions
                     .iter()
                     .filter(|(_, r)| r.status == RedemptionStatus::Requested);
                 let mut commands: Vec<_> =
-                    requested.map(|(id, _)| Command::Voucher(VoucherCommand::Drop(*id))).collect();
+                    requested.map(|(id, _)| ShowCommand::Voucher(VoucherCommand::Drop(*id)).into()).collect();
                 commands.extend(round(&mut self.stages[at]));
                 commands.into_iter().try_for_each(|command| self.pass_on(at, by_manager(command)))?;
             }
@@ -363,18 +386,21 @@ impl Cinema<'_> {
             }
         }
         for method in [Method::Cash, Method::Card, Method::GiftCard] {
-            let sold = self.stages[BOOK].show.movements(0).filter(|movement| movement.method == method);
+            let sold = self.book.state.movements(0).filter(|movement| movement.method == method);
             if sold.map(|movement| movement.amount.amount).sum::<i64>() != 0 {
                 return Err(format!("sales of gift cards remain for {method:?}"));
             }
         }
+        if !self.book.state.movements(0).eq(self.card_sales.iter().cloned()) {
+            return Err("a movement of the book has changed".into());
+        }
         for (stage, accounts) in self.stages.iter().zip(&self.accounts) {
             for &id in accounts.orders.keys() {
                 accounts.has_no_rows(id)?;
-                receipts_cancel_out(&stage.show, id)?;
+                receipts_cancel_out(&stage.state, id)?;
             }
-            accounts.has_no_money(&stage.show)?;
-            accounts.past_is_unchanged(&stage.show)?;
+            accounts.has_no_money(&stage.state)?;
+            accounts.past_is_unchanged(&stage.state)?;
         }
         Ok(())
     }

@@ -21,26 +21,24 @@ fn cancel_all(stage: &mut Stage) -> Vec<Command> {
             payment.is_open().then(|| (payment.id, Outcome::Failed { reason: "no".into(), declined: false }))
         }
     };
-    let outcomes: Vec<_> = stage.show.payments.values().filter_map(outcome).collect();
-    let settle = |(payment, outcome)| Command::SettlePayment {
-        payment,
-        outcome,
-        chance: 0,
-        refund: stage.refund_id(),
+    let outcomes: Vec<_> = stage.state.sales.payments.values().filter_map(outcome).collect();
+    let settle = |(payment, outcome)| {
+        SalesCommand::SettlePayment { payment, outcome, chance: 0, refund: stage.refund_id() }.into()
     };
     let mut commands: Vec<Command> = outcomes.into_iter().map(settle).collect();
-    commands.push(Command::CancelShow { reason: "x".into() });
-    commands.push(Command::CancelRest { limit: usize::MAX, chance: stage.chance() });
+    commands.push(ShowCommand::CancelShow { reason: "x".into() }.into());
+    commands.push(ShowCommand::CancelRest { limit: usize::MAX, chance: stage.chance() }.into());
     commands
 }
 
 /// Food that was handed out, and the fees of ended orders if the show was canceled at version 2.
 fn refund_the_rest(stage: &mut Stage) -> Vec<Command> {
-    let paid = stage.show.payments.values().filter(|p| !p.is_open() && p.status != PaymentStatus::Failed);
+    let paid =
+        stage.state.sales.payments.values().filter(|p| !p.is_open() && p.status != PaymentStatus::Failed);
     let kept: Vec<PaymentId> = paid.filter(|p| p.remainder() > 0).map(|p| p.id).collect();
     let refund = |payment| {
         let (id, lines) = (stage.refund_id(), NamedLines::default());
-        Command::Refund(NewRefund { id, payment, amount: None, reason: "x".into(), lines })
+        SalesCommand::Refund(NewRefund { id, payment, amount: None, reason: "x".into(), lines }).into()
     };
     kept.into_iter().map(refund).collect()
 }
@@ -50,7 +48,8 @@ fn reverse_rounded_handouts(stage: &mut Stage) -> Vec<Command> {
     let events = || stage.journal.iter().flatten().flat_map(|record| &record.events);
     let mut commands = Vec::new();
     for paid in stage
-        .show
+        .state
+        .sales
         .payments
         .values()
         .filter(|paid| paid.method != Method::Cash && paid.last_handout().is_some())
@@ -67,17 +66,18 @@ fn reverse_rounded_handouts(stage: &mut Stage) -> Vec<Command> {
         }
         let since_the_first = handouts.into_iter().skip_while(|is_rounded| !is_rounded);
         commands.extend(
-            since_the_first.map(|_| Command::ReverseHandout(ReverseHandout { payment, by_manager: true })),
+            since_the_first
+                .map(|_| SalesCommand::ReverseHandout(ReverseHandout { payment, by_manager: true }).into()),
         );
     }
     commands
 }
 
 fn settle_refunds(stage: &mut Stage) -> Vec<Command> {
-    let open = stage.show.refunds.values().filter(|refund| refund.is_open());
-    let owed = stage.show.payments.values().filter(|payment| payment.owed() > 0);
+    let open = stage.state.sales.refunds.values().filter(|refund| refund.is_open());
+    let owed = stage.state.sales.payments.values().filter(|payment| payment.owed() > 0);
     let manual = |payment| ManualRefund { payment, amount: None, reason: "x".into(), in_cash: false };
-    open.map(|refund| Command::SettleRefund { refund: refund.id, failed: None })
-        .chain(owed.map(|payment| Command::RefundManually(manual(payment.id))))
+    open.map(|refund| SalesCommand::SettleRefund { refund: refund.id, failed: None }.into())
+        .chain(owed.map(|payment| SalesCommand::RefundManually(manual(payment.id)).into()))
         .collect()
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::*;
 use super::slow::{Line, Slow, Standing};
-use crate::book::BookCommand;
+use crate::gift_book::BookCommand;
 use crate::versions::MONEY;
 use crate::vouchers::{Redemption, RedemptionStatus};
 
@@ -54,7 +54,7 @@ pub fn of_show(show: &Show) -> Picture {
         seats: r
             .seats
             .iter()
-            .map(|l| (name(l.seat), show.category(l.category).to_owned(), l.amount, l.discount))
+            .map(|l| (name(l.seat), show.sales.category(l.category).to_owned(), l.amount, l.discount))
             .collect(),
         total: r.total_minor(),
         expires_at: r.expires_at.time(),
@@ -72,20 +72,22 @@ pub fn of_show(show: &Show) -> Picture {
     };
     Picture {
         seats: seats.collect(),
-        reservations: show.reservations.values().map(|r| (r.id, seen(r))).collect(),
+        reservations: show.sales.reservations.values().map(|r| (r.id, seen(r))).collect(),
         payments: show
+            .sales
             .payments
             .values()
             .map(|p| (p.id, (p.status, p.amount, p.refunded, p.owed())))
             .collect(),
-        strays: show.strays.clone(),
+        strays: show.sales.strays.clone(),
         vouchers: show.redemptions.iter().map(|(id, r)| (*id, standing(r))).collect(),
         refunds: show
+            .sales
             .refunds
             .values()
-            .map(|r| (r.id, (show.payment_of(&r).id, r.amount, r.status)))
+            .map(|r| (r.id, (show.sales.payment_of(&r).id, r.amount, r.status)))
             .collect(),
-        next_deadline: show.next_deadline(),
+        next_deadline: show.sales.next_deadline(),
         canceled: show.status == ShowStatus::Canceled,
         starts_at: show.starts_at,
         on_sale_at: show.on_sale_at,
@@ -123,21 +125,4 @@ pub fn of_model(slow: &Slow) -> Picture {
         limit: slow.facts.rules.max_seats_per_customer,
         waiting: slow.list.queue.clone(),
     }
-}
-
-/// The complete state of a show in a fixed order, including what is not visible from outside.
-pub fn whole(show: &Show) -> String {
-    format!(
-        "{:?}\n{:?}\n{:?}\n{:?}\n{:?}\n{:?}\n{:?}\n{:?}\n{:?}\n{:?}",
-        (&show.plan.facts, &show.terms, &show.series),
-        (show.status, show.starts_at, show.on_sale_at, show.revision, show.seq, show.last_at),
-        (&show.seats, &show.more_categories),
-        show.reservations,
-        show.payments,
-        show.refunds,
-        (&show.blocks, &show.strays, &show.exchanges, &show.redemptions, &show.movements),
-        (&show.deadlines, &show.keys, &show.waiting),
-        &show.admissions,
-        &show.seat_holds
-    )
 }

@@ -84,11 +84,11 @@ impl<'a> Run<'a> {
     }
 
     fn compare(&mut self) -> Result<(), String> {
-        let (live, model) = (of_show(&self.stage.show), of_model(&self.slow));
+        let (live, model) = (of_show(&self.stage.state), of_model(&self.slow));
         if live != model {
             return Err(differences(&format!("{live:#?}"), &format!("{model:#?}")));
         }
-        let changed = self.accounts.read(&self.stage.show, self.stage.now)?;
+        let changed = self.accounts.read(&self.stage.state, self.stage.now)?;
         let (live, model) = (&self.accounts.takings, self.slow.takings());
         if *live != model {
             return Err(format!("the money is {live:?} instead of {model:?}"));
@@ -110,13 +110,13 @@ impl<'a> Run<'a> {
     /// Cancels the show on the next day and returns all money. Then nothing may remain in any report.
     pub fn close(&mut self) -> Result<(), String> {
         self.slow.bookings.keys().try_for_each(|id| self.compare_lines(*id))?;
-        self.accounts.past_is_unchanged(&self.stage.show)?;
+        self.accounts.past_is_unchanged(&self.stage.state)?;
         self.stage.version = types::version::NEWEST;
         self.stage.now += SignedDuration::from_hours(24);
         for round in ROUNDS {
             round(&mut self.stage).into_iter().try_for_each(|command| self.submit(by_manager(command)))?;
         }
-        let show = &self.stage.show;
+        let show = &self.stage.state;
         for (&id, rows) in &self.accounts.orders {
             // Credit notes of version 2 keep their amounts, and only a later one can correct their lines.
             if self.slow.rows(id).is_some() || rows.gross() != 0 {

@@ -350,13 +350,13 @@ impl Slow {
         }
         self.against_channels(request, &mut reasons);
         match &request.command {
-            Command::Reserve(reserve) => {
+            Command::Show(ShowCommand::Reserve(reserve)) => {
                 self.against_reserving(reserve, is_staff(request, self), now, &mut reasons)
             }
-            Command::ChangeSeats(change) => {
+            Command::Show(ShowCommand::ChangeSeats(change)) => {
                 self.against_changing(change, is_staff(request, self), now, &mut reasons)
             }
-            Command::StartPayment(start) => {
+            Command::Sales(SalesCommand::StartPayment(start)) => {
                 let booking = self.against_touching(start.reservation, now, &mut reasons);
                 let is_cash = start.method == Method::Cash;
                 if is_cash && booking.is_some_and(|b| is_own(request, b.customer)) {
@@ -386,28 +386,34 @@ impl Slow {
                     reasons.refusals.push(Refusal::TooManyDeclines { retry_after_secs: 3_600 });
                 }
             }
-            Command::SettlePayment { payment, outcome, .. } => match self.payments.get(payment) {
-                None => reasons.refusals.push(Refusal::UnknownPayment),
-                Some(p) => {
-                    reasons.already = match outcome {
-                        Outcome::Completed => !matches!(p.money, Money::Open | Money::Failed),
-                        Outcome::Prepared { .. } | Outcome::NotPrepared { .. } => {
-                            p.money != Money::Open || p.is_prepared
+            Command::Sales(SalesCommand::SettlePayment { payment, outcome, .. }) => {
+                match self.payments.get(payment) {
+                    None => reasons.refusals.push(Refusal::UnknownPayment),
+                    Some(p) => {
+                        reasons.already = match outcome {
+                            Outcome::Completed => !matches!(p.money, Money::Open | Money::Failed),
+                            Outcome::Prepared { .. } | Outcome::NotPrepared { .. } => {
+                                p.money != Money::Open || p.is_prepared
+                            }
+                            Outcome::Disputed(dispute) => {
+                                matches!(p.money, Money::Open | Money::Failed) || p.dispute == Some(*dispute)
+                            }
+                            Outcome::Pending => p.money != Money::Open || p.has_outcome,
+                            Outcome::Failed { .. } => p.money != Money::Open,
                         }
-                        Outcome::Disputed(dispute) => {
-                            matches!(p.money, Money::Open | Money::Failed) || p.dispute == Some(*dispute)
-                        }
-                        Outcome::Pending => p.money != Money::Open || p.has_outcome,
-                        Outcome::Failed { .. } => p.money != Money::Open,
                     }
                 }
-            },
-            Command::Cancel(cancel) => {
+            }
+            Command::Show(ShowCommand::Cancel(cancel)) => {
                 self.against_canceling(cancel, is_staff(request, self), now, &mut reasons);
             }
-            Command::Refund(refund) => self.against_refunding(refund, request, &mut reasons),
-            Command::CancelItems(cancel) => self.against_canceling_items(cancel, request, &mut reasons),
-            Command::SettleRefund { refund, failed } => match self.refunds.get(refund) {
+            Command::Sales(SalesCommand::Refund(refund)) => {
+                self.against_refunding(refund, request, &mut reasons)
+            }
+            Command::Sales(SalesCommand::CancelItems(cancel)) => {
+                self.against_canceling_items(cancel, request, &mut reasons)
+            }
+            Command::Sales(SalesCommand::SettleRefund { refund, failed }) => match self.refunds.get(refund) {
                 None => reasons.refusals.push(Refusal::UnknownPayment),
                 // Only a completed refund can still change: the customer's bank returns it.
                 Some(back) => {
@@ -418,13 +424,17 @@ impl Slow {
                     }
                 }
             },
-            Command::RefundManually(refund) => self.against_refunding_manually(refund, request, &mut reasons),
-            Command::ReverseHandout(reversal) => self.against_reversing(reversal, request, &mut reasons),
-            Command::ReturnStray { payment, .. } => {
+            Command::Sales(SalesCommand::RefundManually(refund)) => {
+                self.against_refunding_manually(refund, request, &mut reasons)
+            }
+            Command::Sales(SalesCommand::ReverseHandout(reversal)) => {
+                self.against_reversing(reversal, request, &mut reasons)
+            }
+            Command::Sales(SalesCommand::ReturnStray { payment, .. }) => {
                 reasons.already = self.payments.contains_key(payment) || self.strays.contains(payment);
             }
-            Command::CheckIn(scan) => self.against_admitting(scan, now, &mut reasons),
-            Command::Exit(scan) => {
+            Command::Show(ShowCommand::CheckIn(scan)) => self.against_admitting(scan, now, &mut reasons),
+            Command::Show(ShowCommand::Exit(scan)) => {
                 if let Some(ticket) =
                     self.against_scanning(scan.ticket, &scan.nonce, ScanPurpose::Exit, &mut reasons)
                 {
@@ -437,7 +447,7 @@ impl Slow {
                     }
                 }
             }
-            Command::UndoScan(scan) => {
+            Command::Show(ShowCommand::UndoScan(scan)) => {
                 if let Some(ticket) =
                     self.against_scanning(scan.ticket, &scan.nonce, ScanPurpose::Undo, &mut reasons)
                 {
@@ -451,27 +461,33 @@ impl Slow {
                     }
                 }
             }
-            Command::ChangeItems { reservation, items } => {
+            Command::Show(ShowCommand::ChangeItems { reservation, items }) => {
                 self.against_items(*reservation, items, now, &mut reasons)
             }
-            Command::HandOutItems { reservation } => {
+            Command::Show(ShowCommand::HandOutItems { reservation }) => {
                 self.against_handing_out(*reservation, request, &mut reasons)
             }
             Command::Book(_) => unreachable!("`gift_codes.rs` has its model"),
             Command::Store(_) => unreachable!("no show gets it"),
-            Command::ScanGroup(_) => unreachable!("no story has groups"),
-            Command::Basket(_) => unreachable!("no story has baskets"),
-            Command::ImportCards(_) | Command::ImportTickets { .. } => unreachable!("no story has imports"),
-            Command::Reissue(_) | Command::Release { .. } => unreachable!("no story changes an account"),
-            Command::LinkAccounts { account, others } => self.against_linking(*account, others, &mut reasons),
-            Command::Waiting(command) => self.against_waiting(command, now, &mut reasons),
-            Command::Voucher(command) => self.against_voucher(*command, now, &mut reasons),
-            Command::KeepForCounter { reservation, .. } => {
+            Command::Show(ShowCommand::ScanGroup(_)) => unreachable!("no story has groups"),
+            Command::Day(_) | Command::Part(_) => unreachable!("no story has baskets"),
+            Command::Show(ShowCommand::ImportTickets { .. }) => unreachable!("no story has imports"),
+            Command::Show(ShowCommand::Reissue(_)) | Command::Show(ShowCommand::Release { .. }) => {
+                unreachable!("no story changes an account")
+            }
+            Command::Show(ShowCommand::LinkAccounts { account, others }) => {
+                self.against_linking(*account, others, &mut reasons)
+            }
+            Command::Show(ShowCommand::Waiting(command)) => self.against_waiting(command, now, &mut reasons),
+            Command::Show(ShowCommand::Voucher(command)) => self.against_voucher(*command, now, &mut reasons),
+            Command::Show(ShowCommand::KeepForCounter { reservation, .. }) => {
                 self.against_keeping(*reservation, is_staff(request, self), now, &mut reasons)
             }
-            Command::Delay { minutes } => self.against_delaying(*minutes, now, &mut reasons),
-            Command::ExpireDue => reasons.already = self.overdue(now).is_empty(),
-            Command::Block { seats, .. } => {
+            Command::Show(ShowCommand::Delay { minutes }) => {
+                self.against_delaying(*minutes, now, &mut reasons)
+            }
+            Command::Sales(SalesCommand::ExpireDue) => reasons.already = self.overdue(now).is_empty(),
+            Command::Show(ShowCommand::Block { seats, .. }) => {
                 if self.canceled {
                     reasons.refusals.push(Refusal::WrongState(Obstacle::ShowCanceled));
                 }
@@ -489,13 +505,13 @@ impl Slow {
                     reasons.refusals.push(Refusal::SeatsUnavailable(taken));
                 }
             }
-            Command::Unblock { seats } => {
+            Command::Show(ShowCommand::Unblock { seats }) => {
                 self.against_naming(seats, &mut reasons);
                 let blocked =
                     |name: &String| self.seats.get(name).is_some_and(|s| s.status == SeatStatus::Blocked);
                 reasons.already = !seats.iter().any(blocked);
             }
-            Command::ChangeShow(change) => {
+            Command::Show(ShowCommand::ChangeShow(change)) => {
                 if self.canceled {
                     reasons.refusals.push(Refusal::WrongState(Obstacle::ShowCanceled));
                 }
@@ -513,35 +529,35 @@ impl Slow {
                         .max_seats_per_customer
                         .is_none_or(|n| n == self.facts.rules.max_seats_per_customer);
             }
-            Command::CorrectFacts(wanted) => {
+            Command::Show(ShowCommand::CorrectFacts(wanted)) => {
                 let same = wanted.title.as_ref() == Some(&self.facts.title)
                     && (self.facts.has_own_runtime || wanted.runtime_min == Some(self.facts.runtime_min))
                     && wanted.time_zone.as_ref().is_none_or(|zone| *zone == self.facts.time_zone);
                 reasons.already = same || self.canceled || now >= self.starts_at;
             }
-            Command::ChangeHall(_) => unreachable!("`halls.rs` has its random test"),
-            Command::MoveSeats(moving) => {
+            Command::Show(ShowCommand::ChangeHall(_)) => unreachable!("`halls.rs` has its random test"),
+            Command::Show(ShowCommand::MoveSeats(moving)) => {
                 self.against_moving(moving, now, &mut reasons);
                 let booking = self.bookings.get(&moving.reservation);
                 if moving.by_staff && booking.is_some_and(|b| is_own(request, b.customer)) {
                     reasons.refusals.push(Refusal::OwnOrder);
                 }
             }
-            Command::RequestConfirmation { reservation, contact } => {
+            Command::Show(ShowCommand::RequestConfirmation { reservation, contact }) => {
                 self.against_confirming(*reservation, contact.is_some(), &mut reasons);
             }
-            Command::Exchange(_) => {
+            Command::Show(ShowCommand::Exchange(_)) => {
                 unreachable!("exchanges involve two shows, and have their own random test")
             }
-            Command::RaiseDue { reservation, minimum, .. } => {
+            Command::Show(ShowCommand::RaiseDue { reservation, minimum, .. }) => {
                 if self.against_touching(*reservation, now, &mut reasons).is_some() {
                     let due = self.missing(*reservation);
                     reasons.already =
                         due <= 0 || due >= *minimum || due + self.balance(*reservation) < *minimum;
                 }
             }
-            Command::CancelShow { .. } => reasons.already = self.canceled,
-            Command::CancelRest { .. } => {
+            Command::Show(ShowCommand::CancelShow { .. }) => reasons.already = self.canceled,
+            Command::Show(ShowCommand::CancelRest { .. }) => {
                 if !self.canceled {
                     reasons.refusals.push(Refusal::WrongState(Obstacle::ShowNotCanceled));
                 }
@@ -1018,7 +1034,10 @@ impl Slow {
         reasons: &Reasons,
         now: Timestamp,
     ) -> Result<(), String> {
-        let waives = matches!(request.command, Command::Reserve(_) | Command::ChangeSeats(_));
+        let waives = matches!(
+            request.command,
+            Command::Show(ShowCommand::Reserve(_)) | Command::Show(ShowCommand::ChangeSeats(_))
+        );
         let by_staff = waives && is_staff(request, self);
         let mut against = reasons.refusals.clone();
         if !by_staff && !reasons.already {
@@ -1062,9 +1081,9 @@ impl Slow {
 
     fn wants_best_companions(&self, request: &CommandRequest, alone: &[String]) -> bool {
         let open = self.open(Some(SeatType::Companion));
-        matches!(&request.command, Command::Reserve(Reserve {
+        matches!(&request.command, Command::Show(ShowCommand::Reserve(Reserve {
             selection: SeatSelection::Best { count, kind: Some(SeatType::Companion), .. }, ..
-        }) if *count == alone.len())
+        })) if *count == alone.len())
             && alone.iter().all(|name| open.contains(name))
     }
 
@@ -1076,7 +1095,7 @@ impl Slow {
         now: Timestamp,
     ) -> Result<(), String> {
         match &request.command {
-            Command::Reserve(reserve) => {
+            Command::Show(ShowCommand::Reserve(reserve)) => {
                 let lines = match &reserve.selection {
                     SeatSelection::Seats(wanted) => {
                         self.against_seats(wanted, None, &mut Reasons::default()).ok_or("no lines")?
@@ -1110,7 +1129,7 @@ impl Slow {
                 };
                 self.bookings.insert(reserve.id, booking);
             }
-            Command::ChangeSeats(change) => {
+            Command::Show(ShowCommand::ChangeSeats(change)) => {
                 let own = Some(change.reservation);
                 let lines = self.against_seats(&change.seats, own, &mut Reasons::default());
                 let mut lines = lines.ok_or("no lines")?;
@@ -1125,7 +1144,7 @@ impl Slow {
                 booking.seats = lines;
                 booking.waived.extend(waived);
             }
-            Command::StartPayment(start) => {
+            Command::Sales(SalesCommand::StartPayment(start)) => {
                 let amount = self.amount_of(start);
                 let at_once = start.method == Method::Cash || amount == 0;
                 let of = start.reservation;
@@ -1149,22 +1168,24 @@ impl Slow {
                     self.paid(start.id, events, now)?;
                 }
             }
-            Command::SettlePayment { payment, outcome, refund, .. } => {
+            Command::Sales(SalesCommand::SettlePayment { payment, outcome, refund, .. }) => {
                 self.settled(*payment, outcome, *refund, events, now)?;
             }
-            Command::Cancel(cancel) => self.cancels(cancel, is_staff(request, self), events, now)?,
-            Command::CancelItems(cancel) => self.cancels_items(cancel, events)?,
-            Command::Refund(refund) => self.refunds(refund, events, now)?,
-            Command::SettleRefund { refund, failed: Some(_) } => self.fails(*refund),
-            Command::SettleRefund { refund, failed: None } => {
+            Command::Show(ShowCommand::Cancel(cancel)) => {
+                self.cancels(cancel, is_staff(request, self), events, now)?
+            }
+            Command::Sales(SalesCommand::CancelItems(cancel)) => self.cancels_items(cancel, events)?,
+            Command::Sales(SalesCommand::Refund(refund)) => self.refunds(refund, events, now)?,
+            Command::Sales(SalesCommand::SettleRefund { refund, failed: Some(_) }) => self.fails(*refund),
+            Command::Sales(SalesCommand::SettleRefund { refund, failed: None }) => {
                 self.refunds.get_mut(refund).ok_or("no refund")?.status = RefundStatus::Completed;
             }
-            Command::RefundManually(refund) => self.refunds_manually(refund),
-            Command::ReverseHandout(reversal) => self.reverses(reversal.payment),
-            Command::ReturnStray { payment, .. } => {
+            Command::Sales(SalesCommand::RefundManually(refund)) => self.refunds_manually(refund),
+            Command::Sales(SalesCommand::ReverseHandout(reversal)) => self.reverses(reversal.payment),
+            Command::Sales(SalesCommand::ReturnStray { payment, .. }) => {
                 self.strays.insert(*payment);
             }
-            Command::CheckIn(scan) => {
+            Command::Show(ShowCommand::CheckIn(scan)) => {
                 let ticket = self.scanned(scan.ticket, &scan.nonce, ScanPurpose::Entry);
                 let possible = scan.at.filter(|at| *at >= ticket.issued_at && *at <= now);
                 ticket.admitted.get_or_insert((possible.unwrap_or(now), now, request.by));
@@ -1175,10 +1196,10 @@ impl Slow {
                     ticket.doors.push(true);
                 }
             }
-            Command::Exit(scan) => {
+            Command::Show(ShowCommand::Exit(scan)) => {
                 self.scanned(scan.ticket, &scan.nonce, ScanPurpose::Exit).doors.push(false);
             }
-            Command::UndoScan(scan) => {
+            Command::Show(ShowCommand::UndoScan(scan)) => {
                 let ticket = self.scanned(scan.ticket, &scan.nonce, ScanPurpose::Undo);
                 ticket.doors.pop();
                 if ticket.doors.is_empty() {
@@ -1188,22 +1209,26 @@ impl Slow {
                     }
                 }
             }
-            Command::ChangeItems { reservation, items } => {
+            Command::Show(ShowCommand::ChangeItems { reservation, items }) => {
                 self.booking(*reservation).extras.items.clone_from(items)
             }
-            Command::HandOutItems { reservation } => self.booking(*reservation).extras.is_handed_out = true,
+            Command::Show(ShowCommand::HandOutItems { reservation }) => {
+                self.booking(*reservation).extras.is_handed_out = true
+            }
             Command::Book(_) => unreachable!("`gift_codes.rs` has its model"),
             Command::Store(_) => unreachable!("no show gets it"),
-            Command::ScanGroup(_) => unreachable!("no story has groups"),
-            Command::Basket(_) => unreachable!("no story has baskets"),
-            Command::ImportCards(_) | Command::ImportTickets { .. } => unreachable!("no story has imports"),
-            Command::Reissue(_) | Command::Release { .. } => unreachable!("no story changes an account"),
-            Command::LinkAccounts { account, others } => self.links(*account, others),
-            Command::Waiting(command) => self.waits(command),
-            Command::Voucher(command) => self.uses_voucher(*command, now),
-            Command::KeepForCounter { reservation, .. } => self.keeps(*reservation),
-            Command::Delay { minutes } => self.begins(self.starts_at, *minutes, now),
-            Command::ExpireDue => {
+            Command::Show(ShowCommand::ScanGroup(_)) => unreachable!("no story has groups"),
+            Command::Day(_) | Command::Part(_) => unreachable!("no story has baskets"),
+            Command::Show(ShowCommand::ImportTickets { .. }) => unreachable!("no story has imports"),
+            Command::Show(ShowCommand::Reissue(_)) | Command::Show(ShowCommand::Release { .. }) => {
+                unreachable!("no story changes an account")
+            }
+            Command::Show(ShowCommand::LinkAccounts { account, others }) => self.links(*account, others),
+            Command::Show(ShowCommand::Waiting(command)) => self.waits(command),
+            Command::Show(ShowCommand::Voucher(command)) => self.uses_voucher(*command, now),
+            Command::Show(ShowCommand::KeepForCounter { reservation, .. }) => self.keeps(*reservation),
+            Command::Show(ShowCommand::Delay { minutes }) => self.begins(self.starts_at, *minutes, now),
+            Command::Sales(SalesCommand::ExpireDue) => {
                 for id in self.overdue(now) {
                     self.refunds_to(id, self.balance(id), events)?;
                     let booking = self.booking(id);
@@ -1213,21 +1238,21 @@ impl Slow {
                     self.release_seats(&lines, now);
                 }
             }
-            Command::Block { seats, .. } => {
+            Command::Show(ShowCommand::Block { seats, .. }) => {
                 let free: BTreeSet<&String> =
                     seats.iter().filter(|name| self.seats[*name].status == SeatStatus::Free).collect();
                 for name in free {
                     self.seats.insert(name.clone(), SeatNow { status: SeatStatus::Blocked, owner: None });
                 }
             }
-            Command::Unblock { seats } => {
+            Command::Show(ShowCommand::Unblock { seats }) => {
                 let blocked = |name: &&String| self.seats[*name].status == SeatStatus::Blocked;
                 let blocked: Vec<String> = seats.iter().filter(blocked).cloned().collect();
                 for name in blocked {
                     self.seats.insert(name, SeatNow { status: SeatStatus::Free, owner: None });
                 }
             }
-            Command::ChangeShow(change) => {
+            Command::Show(ShowCommand::ChangeShow(change)) => {
                 if let Some(at) = change.starts_at.filter(|at| *at != self.starts_at) {
                     self.changes_the_time();
                     self.begins(at, 0, now);
@@ -1241,7 +1266,7 @@ impl Slow {
                 let limit = &mut self.facts.rules.max_seats_per_customer;
                 *limit = change.max_seats_per_customer.unwrap_or(*limit);
             }
-            Command::CorrectFacts(wanted) => {
+            Command::Show(ShowCommand::CorrectFacts(wanted)) => {
                 self.facts.title = wanted.title.clone().ok_or("no title")?;
                 if !self.facts.has_own_runtime {
                     self.facts.runtime_min = wanted.runtime_min.ok_or("no runtime")?;
@@ -1251,21 +1276,25 @@ impl Slow {
                     self.facts.time_zone = zone;
                 }
             }
-            Command::ChangeHall(_) => unreachable!("`halls.rs` has its random test"),
-            Command::MoveSeats(moving) => self.moves(moving, events, now)?,
-            Command::RequestConfirmation { reservation, contact } => {
+            Command::Show(ShowCommand::ChangeHall(_)) => unreachable!("`halls.rs` has its random test"),
+            Command::Show(ShowCommand::MoveSeats(moving)) => self.moves(moving, events, now)?,
+            Command::Show(ShowCommand::RequestConfirmation { reservation, contact }) => {
                 if let Some(contact) = contact {
                     self.booking(*reservation).contact = Some(contact.clone());
                 }
             }
-            Command::Exchange(_) => {
+            Command::Show(ShowCommand::Exchange(_)) => {
                 unreachable!("exchanges involve two shows, and have their own random test")
             }
-            Command::CancelShow { .. } => (self.canceled, self.returns_kept) = (true, self.version >= MONEY),
-            Command::RaiseDue { reservation, minimum, .. } => {
+            Command::Show(ShowCommand::CancelShow { .. }) => {
+                (self.canceled, self.returns_kept) = (true, self.version >= MONEY)
+            }
+            Command::Show(ShowCommand::RaiseDue { reservation, minimum, .. }) => {
                 self.refunds_to(*reservation, minimum - self.missing(*reservation), events)?;
             }
-            Command::CancelRest { limit, .. } => self.cancels_the_rest(*limit, events, now)?,
+            Command::Show(ShowCommand::CancelRest { limit, .. }) => {
+                self.cancels_the_rest(*limit, events, now)?
+            }
         }
         Ok(())
     }
@@ -1441,12 +1470,18 @@ fn is_own(request: &CommandRequest, customer: Option<UserId>) -> bool {
 fn is_staff(request: &CommandRequest, model: &Slow) -> bool {
     let customer = |id: &ReservationId| model.bookings.get(id).and_then(|b| b.customer);
     match &request.command {
-        Command::Reserve(reserve) => reserve.by_staff && !is_own(request, reserve.customer),
-        Command::ChangeSeats(change) => change.by_staff && !is_own(request, customer(&change.reservation)),
-        Command::KeepForCounter { reservation, by_staff, .. } => {
+        Command::Show(ShowCommand::Reserve(reserve)) => {
+            reserve.by_staff && !is_own(request, reserve.customer)
+        }
+        Command::Show(ShowCommand::ChangeSeats(change)) => {
+            change.by_staff && !is_own(request, customer(&change.reservation))
+        }
+        Command::Show(ShowCommand::KeepForCounter { reservation, by_staff, .. }) => {
             *by_staff && !is_own(request, customer(reservation))
         }
-        Command::Cancel(cancel) => cancel.by_staff && !is_own(request, customer(&cancel.reservation)),
+        Command::Show(ShowCommand::Cancel(cancel)) => {
+            cancel.by_staff && !is_own(request, customer(&cancel.reservation))
+        }
         _ => false,
     }
 }

@@ -378,32 +378,32 @@ fn pick<T: Copy>(which: u16, there: &[T]) -> Option<T> {
 impl Step {
     /// The command with its ids. Advances the clock of `stage`; the expiry of reservations is a command too.
     pub fn command(&self, stage: &mut Stage) -> Option<CommandRequest> {
-        let show = stage.show.plan.facts.show;
+        let show = stage.state.id();
         let now = stage.now;
         let chance = stage.chance();
         let (mut by, mut key) = (Some(person(9)), None);
         // Some callers are the customers themselves, whatever their rights are.
         let caller = |which: u16, id: ReservationId, stage: &Stage| {
-            let own = stage.show.reservations.get(&id).and_then(|r| r.customer);
+            let own = stage.state.sales.reservations.get(&id).and_then(|r| r.customer);
             own.filter(|_| which.is_multiple_of(3)).or(Some(person(9)))
         };
         let reservation = |which: u16, stage: &Stage| {
-            let there: Vec<ReservationId> = stage.show.reservations.keys().collect();
+            let there: Vec<ReservationId> = stage.state.sales.reservations.keys().collect();
             pick(which, &there).unwrap_or_else(|| ReservationId::new(show, now, chance))
         };
         let payment = |which: u16, stage: &Stage| {
-            let there: Vec<PaymentId> = stage.show.payments.keys().collect();
+            let there: Vec<PaymentId> = stage.state.sales.payments.keys().collect();
             pick(which, &there).unwrap_or_else(|| PaymentId::new(show, now, chance))
         };
         let ticket = |which: u16, stage: &Stage| {
             let there: Vec<_> =
-                stage.show.reservations.values().flat_map(|r| r.tickets().map(|t| t.id)).collect();
+                stage.state.sales.reservations.values().flat_map(|r| r.tickets().map(|t| t.id)).collect();
             pick(which, &there).unwrap_or_else(|| types::TicketId::new(show, now, chance))
         };
         let refund = RefundId::new(show, now, chance.wrapping_add(500));
         let keyed = |key: &Option<(u8, u8)>| key.map(|(id, body)| Key { id: [id; 16], body: [body; 16] });
         let wanted = |buyer: u8, selection: SeatSelection, staff: bool| {
-            Command::Reserve(Reserve {
+            ShowCommand::Reserve(Reserve {
                 id: ReservationId::new(show, now, chance),
                 reference: "R".into(),
                 customer: (buyer % 3 != 2).then(|| person(buyer)),
@@ -416,6 +416,7 @@ impl Step {
                 items: Vec::new(),
                 or_for_guest: None,
             })
+            .into()
         };
         let command = match self {
             Self::Reserve { buyer, seats, category, staff, key: used } => {
@@ -442,42 +443,51 @@ impl Step {
                 let reservation = reservation(*which, stage);
                 by = caller(*which, reservation, stage);
                 let seats = names(seats).into_iter().map(|name| (name, None)).collect();
-                Command::ChangeSeats(ChangeSeats { reservation, seats, by_staff: *staff })
+                ShowCommand::ChangeSeats(ChangeSeats { reservation, seats, by_staff: *staff }).into()
             }
             Self::Items { which, quantities } => {
                 // One of the latest reservations, which are most likely unpaid.
-                let latest = stage.show.reservations.values().rev().nth(usize::from(which % 2)).map(|r| r.id);
-                Command::ChangeItems {
+                let latest =
+                    stage.state.sales.reservations.values().rev().nth(usize::from(which % 2)).map(|r| r.id);
+                ShowCommand::ChangeItems {
                     reservation: latest.unwrap_or_else(|| reservation(*which, stage)),
                     items: items(*quantities),
                 }
+                .into()
             }
             Self::HandOut { which } => {
                 let with_items = stage
-                    .show
+                    .state
+                    .sales
                     .reservations
                     .values()
                     .filter(|r| r.order.as_ref().is_some_and(|o| !o.items.is_empty()));
                 let with_items: Vec<ReservationId> = with_items.map(|r| r.id).collect();
                 let reservation = pick(*which, &with_items).unwrap_or_else(|| reservation(*which, stage));
                 by = caller(which / 3, reservation, stage);
-                Command::HandOutItems { reservation }
+                ShowCommand::HandOutItems { reservation }.into()
             }
             Self::Pay { which, cash, token, limit } => {
                 let reservation = reservation(*which, stage);
                 by = caller(*which, reservation, stage);
                 let id = PaymentId::new(show, now, chance);
                 let method = if *cash { Method::Cash } else { Method::Card };
-                let due = stage.show.reservations.get(&reservation).map_or(0, |r| stage.show.due_minor(&r));
+                let due = stage
+                    .state
+                    .sales
+                    .reservations
+                    .get(&reservation)
+                    .map_or(0, |r| stage.state.sales.due_minor(&r));
                 let limit = limit.map(|number| if number < 200 { 0 } else { amount_of(number, due) });
                 let token = token.then(|| "tok".to_owned());
                 let is_part_paid =
-                    stage.show.reservations.get(&reservation).is_some_and(|r| due < r.total_minor());
+                    stage.state.sales.reservations.get(&reservation).is_some_and(|r| due < r.total_minor());
                 if due > 0 && is_part_paid && which % 3 == 0 {
                     let minimum = due + i64::from(which % 256) - 20;
-                    Command::RaiseDue { reservation, minimum, refund }
+                    ShowCommand::RaiseDue { reservation, minimum, refund }.into()
                 } else {
-                    Command::StartPayment(StartPayment { id, reservation, method, token, limit, chance })
+                    SalesCommand::StartPayment(StartPayment { id, reservation, method, token, limit, chance })
+                        .into()
                 }
             }
             Self::Settle { which, outcome } => {
@@ -495,46 +505,57 @@ impl Step {
                     }
                     n => Outcome::Failed { reason: "no".into(), declined: *n == 4 },
                 };
-                Command::SettlePayment { payment: payment(*which, stage), outcome, chance, refund }
+                SalesCommand::SettlePayment { payment: payment(*which, stage), outcome, chance, refund }
+                    .into()
             }
             Self::Cancel { which, seats, staff } => {
                 let reservation = reservation(*which, stage);
                 by = caller(*which, reservation, stage);
                 let seats = seats.as_ref().map(|seats| names(seats));
-                Command::Cancel(Cancel { reservation, seats, by_staff: *staff, refund })
+                ShowCommand::Cancel(Cancel { reservation, seats, by_staff: *staff, refund }).into()
             }
             Self::Refund { which, amount } => {
                 let payment = payment(*which, stage);
-                let paid = stage.show.payments.get(&payment).map(|p| stage.show.reservation_of(&p).id);
+                let paid =
+                    stage.state.sales.payments.get(&payment).map(|p| stage.state.sales.reservation_of(&p).id);
                 by = paid.map_or(by, |id| caller(which / 3, id, stage));
                 let (amount, lines) = (amount.map(i64::from), NamedLines::default());
-                Command::Refund(NewRefund { id: refund, payment, amount, reason: "x".into(), lines })
+                SalesCommand::Refund(NewRefund { id: refund, payment, amount, reason: "x".into(), lines })
+                    .into()
             }
             Self::SettleRefund { which, failed } => {
-                let there: Vec<RefundId> = stage.show.refunds.keys().collect();
+                let there: Vec<RefundId> = stage.state.sales.refunds.keys().collect();
                 let refund = pick(*which, &there).unwrap_or(refund);
                 // The counter never fails a refund. Rounded cash relies on that: it is reversed in order.
-                let show = &stage.show;
+                let show = &stage.state;
                 let is_rounded =
-                    show.refunds.get(&refund).map(|back| show.payment_of(&back)).is_some_and(|p| {
-                        let terms = show.reservation_of(&p).value().terms();
-                        p.method == Method::Cash && terms.is_some_and(|terms| terms.cash_rounding.is_some())
-                    });
-                Command::SettleRefund { refund, failed: (*failed && !is_rounded).then(|| "no".to_owned()) }
+                    show.sales.refunds.get(&refund).map(|back| show.sales.payment_of(&back)).is_some_and(
+                        |p| {
+                            let terms = show.sales.reservation_of(&p).value().terms();
+                            p.method == Method::Cash
+                                && terms.is_some_and(|terms| terms.cash_rounding.is_some())
+                        },
+                    );
+                SalesCommand::SettleRefund {
+                    refund,
+                    failed: (*failed && !is_rounded).then(|| "no".to_owned()),
+                }
+                .into()
             }
             Self::RefundManually { which, amount, in_cash } => {
                 // Usually a payment for which money is owed.
-                let owed = stage.show.payments.values().filter(|payment| payment.owed() > 0);
+                let owed = stage.state.sales.payments.values().filter(|payment| payment.owed() > 0);
                 let owed: Vec<PaymentId> = owed.map(|payment| payment.id).collect();
                 let payment = pick(*which, &owed).unwrap_or_else(|| payment(which / 2, stage));
-                let whole = stage.show.payments.get(&payment).map_or(0, |payment| payment.owed());
+                let whole = stage.state.sales.payments.get(&payment).map_or(0, |payment| payment.owed());
                 let amount = amount.map(|number| amount_of(number, whole));
-                Command::RefundManually(ManualRefund {
+                SalesCommand::RefundManually(ManualRefund {
                     payment,
                     amount,
                     reason: "x".into(),
                     in_cash: *in_cash,
                 })
+                .into()
             }
             Self::Money { which, step } => {
                 let command;
@@ -542,30 +563,32 @@ impl Step {
                 command
             }
             Self::ReturnStray { which } => {
-                let strays: Vec<PaymentId> = stage.show.strays.iter().copied().collect();
+                let strays: Vec<PaymentId> = stage.state.sales.strays.iter().copied().collect();
                 let payment = pick(*which, &strays).unwrap_or_else(|| payment(which / 2, stage));
-                Command::ReturnStray { payment, refund, amount: 700 }
+                SalesCommand::ReturnStray { payment, refund, amount: 700 }.into()
             }
             Self::CheckIn { which, nonce, force, late } => {
                 let at = late.map(|minutes| now - SignedDuration::from_mins(minutes.into()));
                 let (ticket, nonce) = (ticket(*which, stage), nonce.to_string());
-                Command::CheckIn(CheckIn { ticket, nonce, at, force: *force })
+                ShowCommand::CheckIn(CheckIn { ticket, nonce, at, force: *force }).into()
             }
             Self::Exit { which, nonce } => {
-                Command::Exit(Exit { ticket: ticket(*which, stage), nonce: nonce.to_string(), at: None })
+                ShowCommand::Exit(Exit { ticket: ticket(*which, stage), nonce: nonce.to_string(), at: None })
+                    .into()
             }
             Self::UndoScan { which, nonce } => {
                 let ticket = ticket(*which, stage);
-                let reservation = stage.show.ticket(ticket).map(|(reservation, _)| reservation.id);
+                let reservation = stage.state.sales.ticket(ticket).map(|(reservation, _)| reservation.id);
                 by = reservation.map_or(by, |id| caller(which / 3, id, stage));
-                Command::UndoScan(UndoScan { ticket, nonce: nonce.to_string(), reason: "x".into() })
+                ShowCommand::UndoScan(UndoScan { ticket, nonce: nonce.to_string(), reason: "x".into() })
+                    .into()
             }
             Self::Block { seats, key: used } => {
                 key = keyed(used);
-                Command::Block { seats: names(seats), reason: "x".into() }
+                ShowCommand::Block { seats: names(seats), reason: "x".into() }.into()
             }
-            Self::Unblock { seats } => Command::Unblock { seats: names(seats) },
-            Self::Move { hours, on_sale } => Command::ChangeShow(ChangeShow {
+            Self::Unblock { seats } => ShowCommand::Unblock { seats: names(seats) }.into(),
+            Self::Move { hours, on_sale } => ShowCommand::ChangeShow(ChangeShow {
                 starts_at: (*hours > 0).then(|| now + SignedDuration::from_hours((*hours).into())),
                 on_sale_at: match on_sale {
                     0 => None,
@@ -573,16 +596,17 @@ impl Step {
                     n => Some(Some(now + SignedDuration::from_mins(i64::from(*n) * 3 - 7))),
                 },
                 ..ChangeShow::default()
-            }),
+            })
+            .into(),
             Self::TicketTax(taxes) => {
                 let ticket_tax = Some(taxes.as_ref().map(Taxes::rate));
-                Command::ChangeShow(ChangeShow { ticket_tax, ..ChangeShow::default() })
+                ShowCommand::ChangeShow(ChangeShow { ticket_tax, ..ChangeShow::default() }).into()
             }
-            Self::Terms { tariff, limit } => Command::ChangeShow(ChangeShow {
+            Self::Terms { tariff, limit } => ShowCommand::ChangeShow(ChangeShow {
                 prices: tariff.as_ref().map(|tariff| tariff.prices()),
                 terms: tariff.as_ref().map(|tariff| {
                     let version = if *limit == 0 { MONEY } else { stage.version };
-                    tariff.terms(stage.show.plan.facts.currency, version)
+                    tariff.terms(stage.state.plan.facts.currency, version)
                 }),
                 max_seats_per_customer: match limit {
                     0 => None,
@@ -590,27 +614,29 @@ impl Step {
                     n => Some(Some((*n).into())),
                 },
                 ..ChangeShow::default()
-            }),
-            Self::Programme { what, minutes } => Command::ChangeShow(programme(*what, *minutes)),
-            Self::CorrectFacts { film } => Command::CorrectFacts(CorrectableFacts {
+            })
+            .into(),
+            Self::Programme { what, minutes } => ShowCommand::ChangeShow(programme(*what, *minutes)).into(),
+            Self::CorrectFacts { film } => ShowCommand::CorrectFacts(CorrectableFacts {
                 title: Some(format!("Film {film}")),
                 runtime_min: Some(90 + i32::from(*film)),
                 time_zone: ["Europe/Berlin", "Europe/Lisbon"]
                     .get(usize::from(*film))
                     .map(|zone| (*zone).into()),
                 ..CorrectableFacts::default()
-            }),
+            })
+            .into(),
             Self::MoveSeats { which, count, to, blocks_old, staff } => {
                 let reservation = reservation(*which, stage);
                 by = caller(*which, reservation, stage);
-                let own = stage.show.reservations.get(&reservation);
+                let own = stage.state.sales.reservations.get(&reservation);
                 let own: Vec<u32> =
                     own.map_or_else(Vec::new, |r| r.seats.iter().map(|line| line.seat).collect());
                 let own = own.iter().take((*count).into());
                 let mut from: Vec<String> =
-                    own.map(|seat| stage.show.plan.place(*seat).name.to_owned()).collect();
+                    own.map(|seat| stage.state.plan.place(*seat).name.to_owned()).collect();
                 from.resize(to.len(), "B1".into());
-                Command::MoveSeats(MoveSeats {
+                ShowCommand::MoveSeats(MoveSeats {
                     reservation,
                     moves: from.into_iter().zip(names(to)).collect(),
                     reason: "x".into(),
@@ -618,37 +644,41 @@ impl Step {
                     by_staff: *staff,
                     chance,
                 })
+                .into()
             }
-            Self::Confirm { which, contact } => Command::RequestConfirmation {
+            Self::Confirm { which, contact } => ShowCommand::RequestConfirmation {
                 reservation: reservation(*which, stage),
                 contact: contact.map(|n| Contact::counted(&format!("{n}@example.org"))),
-            },
-            Self::CancelShow => Command::CancelShow { reason: "x".into() },
-            Self::CancelRest => Command::CancelRest { limit: 2, chance },
+            }
+            .into(),
+            Self::CancelShow => ShowCommand::CancelShow { reason: "x".into() }.into(),
+            Self::CancelRest => ShowCommand::CancelRest { limit: 2, chance }.into(),
             Self::Pass { secs } => {
                 stage.now += SignedDuration::from_secs((*secs).into());
-                Command::ExpireDue
+                SalesCommand::ExpireDue.into()
             }
-            Self::Keep { staff } => Command::KeepForCounter {
+            Self::Keep { staff } => ShowCommand::KeepForCounter {
                 reservation: reservation(LATEST, stage),
                 by_staff: *staff,
                 is_only_way: false,
-            },
+            }
+            .into(),
             Self::CounterTerms(counter) => {
                 let terms = Terms {
                     pay_at_counter: Some(*counter),
-                    ..stage.show.terms().cloned().unwrap_or_default()
+                    ..stage.state.sales.terms().cloned().unwrap_or_default()
                 };
-                Command::ChangeShow(ChangeShow { terms: Some(terms.stored()), ..ChangeShow::default() })
+                ShowCommand::ChangeShow(ChangeShow { terms: Some(terms.stored()), ..ChangeShow::default() })
+                    .into()
             }
-            Self::Wait(command) => Command::Waiting(command.clone()),
+            Self::Wait(command) => ShowCommand::Waiting(command.clone()).into(),
             Self::Link(one, other) => {
-                Command::LinkAccounts { account: person(*one), others: vec![person(*other)] }
+                ShowCommand::LinkAccounts { account: person(*one), others: vec![person(*other)] }.into()
             }
-            Self::Delay { minutes } => Command::Delay { minutes: *minutes },
+            Self::Delay { minutes } => ShowCommand::Delay { minutes: *minutes }.into(),
             Self::Approach { minutes } => {
-                stage.now = now.max(stage.show.starts_at - SignedDuration::from_mins((*minutes).into()));
-                Command::ExpireDue
+                stage.now = now.max(stage.state.starts_at - SignedDuration::from_mins((*minutes).into()));
+                SalesCommand::ExpireDue.into()
             }
             Self::Upgrade => {
                 stage.version = types::version::NEWEST;

@@ -67,8 +67,10 @@ impl Slow {
             let paying = &self.payments[&self.refunds[&refund].payment];
             let booking = &self.bookings[&paying.of];
             let is_handed_out = match &request.command {
-                Command::Refund(_) | Command::CancelItems(_) => true,
-                Command::Cancel(_) => {
+                Command::Sales(SalesCommand::Refund(_)) | Command::Sales(SalesCommand::CancelItems(_)) => {
+                    true
+                }
+                Command::Show(ShowCommand::Cancel(_)) => {
                     let is_partner = booking.partner.is_some() && booking.partner == request.by;
                     is_staff(request, self) || (is_partner && paying.taken_by == request.by)
                 }

@@ -45,14 +45,14 @@ impl Slow {
     pub(super) fn against_channels(&self, request: &CommandRequest, reasons: &mut Reasons) {
         let named = |seats: &[(String, Option<String>)]| seats.iter().map(|seat| seat.1.clone()).collect();
         let (channel, had, wanted): (_, &[Line], Vec<Option<String>>) = match &request.command {
-            Command::Reserve(reserve) => match &reserve.selection {
+            Command::Show(ShowCommand::Reserve(reserve)) => match &reserve.selection {
                 SeatSelection::Seats(seats) => (channel_of(reserve), &[], named(seats)),
                 SeatSelection::Party { .. } => unreachable!("no story has a party"),
                 SeatSelection::Best { count, category, .. } => {
                     (channel_of(reserve), &[], vec![category.clone(); *count])
                 }
             },
-            Command::ChangeSeats(change) => {
+            Command::Show(ShowCommand::ChangeSeats(change)) => {
                 let Some(booking) = self.bookings.get(&change.reservation) else { return };
                 (booking.extras.channel, &booking.seats, named(&change.seats))
             }

@@ -184,7 +184,7 @@ impl Slow {
             }
             let wanted =
                 names.iter().map(|name| (name.clone(), self.offer_price(name, wish).map(|price| price.0)));
-            let command = Command::Reserve(Reserve {
+            let command = ShowCommand::Reserve(Reserve {
                 id,
                 reference,
                 customer: to,
@@ -195,7 +195,8 @@ impl Slow {
                 origin,
                 by_staff: false,
                 or_for_guest: None,
-            });
+            })
+            .into();
             let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
             self.take_effect(&request, &[], Vec::new(), now)?;
             self.booking(id).expires_at = self.end_of_offer(now);

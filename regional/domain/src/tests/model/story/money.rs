@@ -112,7 +112,7 @@ pub fn items(quantities: [u32; 2]) -> Vec<OrderedItem> {
 
 /// The names of a reservation's seats that have their bit.
 pub fn seats_of(show: &Show, id: ReservationId, bits: u8) -> Vec<String> {
-    let lines = show.reservations.get(&id).map_or(&[][..], |reservation| &reservation.value().seats);
+    let lines = show.sales.reservations.get(&id).map_or(&[][..], |reservation| &reservation.value().seats);
     by_bits(bits, lines).into_iter().map(|line| show.plan.place(line.seat).name.to_owned()).collect()
 }
 
@@ -120,20 +120,20 @@ impl MoneyStep {
     /// The command and its caller.
     pub fn command(&self, which: u16, stage: &mut Stage) -> (Command, Option<UserId>) {
         let (chance, refund) = (stage.chance(), stage.refund_id());
-        let (show, now) = (&stage.show, stage.now);
+        let (show, now) = (&stage.state, stage.now);
         let reservation = |status: ReservationStatus| {
-            let all = || show.reservations.values();
+            let all = || show.sales.reservations.values();
             let fitting: Vec<_> = all().filter(|r| r.status == status).map(|r| r.id).collect();
             let any = || pick(which / 2, &all().map(|r| r.id).collect::<Vec<_>>());
             prefer(which, &fitting).or_else(any).unwrap_or_else(|| ReservationId::new(show.id(), now, chance))
         };
         let payment = |fits: fn(&Payment) -> bool| {
-            let fitting: Vec<_> = show.payments.values().filter(|p| fits(p)).map(|p| p.id).collect();
-            let any = || pick(which / 2, &show.payments.keys().collect::<Vec<_>>());
+            let fitting: Vec<_> = show.sales.payments.values().filter(|p| fits(p)).map(|p| p.id).collect();
+            let any = || pick(which / 2, &show.sales.payments.keys().collect::<Vec<_>>());
             let id = prefer(which, &fitting)
                 .or_else(any)
                 .unwrap_or_else(|| PaymentId::new(show.id(), now, chance));
-            (id, show.payments.get(&id).map(|paid| show.reservation_of(&paid).id))
+            (id, show.sales.payments.get(&id).map(|paid| show.sales.reservation_of(&paid).id))
         };
         let redemption = |status: RedemptionStatus| {
             let fitting = show.redemptions.iter().filter(|(_, r)| r.status == status).map(|(id, _)| *id);
@@ -143,7 +143,7 @@ impl MoneyStep {
         };
         // One caller in `odds` is the customer.
         let caller = |id: Option<ReservationId>, odds: u16| {
-            let customer = id.and_then(|id| show.reservations.get(&id)?.customer);
+            let customer = id.and_then(|id| show.sales.reservations.get(&id)?.customer);
             customer.filter(|_| (which / 32).is_multiple_of(odds)).or(Some(person(9)))
         };
         match *self {
@@ -151,44 +151,60 @@ impl MoneyStep {
                 let reservation = reservation(ReservationStatus::Paid);
                 let seats = Some(seats_of(show, reservation, seats)).filter(|seats| !seats.is_empty());
                 let by = caller(Some(reservation), if staff { 8 } else { 1 });
-                (Command::Cancel(Cancel { reservation, seats, by_staff: staff, refund }), by)
+                (ShowCommand::Cancel(Cancel { reservation, seats, by_staff: staff, refund }).into(), by)
             }
             Self::CancelItems { quantities } => {
                 let reservation = reservation(ReservationStatus::Paid);
                 let command = CancelItems { reservation, items: items(quantities), refund };
-                (Command::CancelItems(command), caller(Some(reservation), 12))
+                (SalesCommand::CancelItems(command).into(), caller(Some(reservation), 12))
             }
             Self::Refund { seats, quantities, amount } => {
                 let (payment, of) = payment(|p| p.status != PaymentStatus::Failed && p.refundable() > 0);
                 let seats = of.map_or_else(Vec::new, |id| seats_of(show, id, seats));
                 let lines = NamedLines { seats, items: items(quantities) };
-                let whole = show.payments.get(&payment).map_or(0, |paid| paid.refundable());
+                let whole = show.sales.payments.get(&payment).map_or(0, |paid| paid.refundable());
                 let whole = if lines.seats.is_empty() && lines.items.is_empty() { whole } else { whole / 3 };
                 let amount = amount.map(|number| amount_of(number, whole));
                 (
-                    Command::Refund(NewRefund { id: refund, payment, amount, reason: "x".into(), lines }),
+                    SalesCommand::Refund(NewRefund {
+                        id: refund,
+                        payment,
+                        amount,
+                        reason: "x".into(),
+                        lines,
+                    })
+                    .into(),
                     caller(of, 12),
                 )
             }
             Self::ReverseHandout { by_manager } => {
                 let (payment, of) = payment(|p| p.last_handout().is_some());
-                (Command::ReverseHandout(ReverseHandout { payment, by_manager }), caller(of, 12))
+                (SalesCommand::ReverseHandout(ReverseHandout { payment, by_manager }).into(), caller(of, 12))
             }
             Self::RequestVoucher(discount) => {
-                let (id, voucher) =
-                    (RedemptionId::new(show.id(), now, chance), GiftCodeId::new(show.id(), now, chance));
+                let (id, voucher) = (
+                    RedemptionId::new(show.id(), now, chance),
+                    GiftCodeId::new(show.plan.facts.cinema.book(), now, chance),
+                );
                 let reservation = reservation(ReservationStatus::Reserved);
-                (Command::Voucher(VoucherCommand::Request { id, reservation, voucher, discount }), None)
+                (
+                    ShowCommand::Voucher(VoucherCommand::Request { id, reservation, voucher, discount })
+                        .into(),
+                    None,
+                )
             }
-            Self::ApplyVoucher => {
-                (Command::Voucher(VoucherCommand::Apply(redemption(RedemptionStatus::Requested))), None)
-            }
-            Self::DropVoucher => {
-                (Command::Voucher(VoucherCommand::Drop(redemption(RedemptionStatus::Requested))), None)
-            }
-            Self::ReturnVoucher => {
-                (Command::Voucher(VoucherCommand::Return(redemption(RedemptionStatus::Returning))), None)
-            }
+            Self::ApplyVoucher => (
+                ShowCommand::Voucher(VoucherCommand::Apply(redemption(RedemptionStatus::Requested))).into(),
+                None,
+            ),
+            Self::DropVoucher => (
+                ShowCommand::Voucher(VoucherCommand::Drop(redemption(RedemptionStatus::Requested))).into(),
+                None,
+            ),
+            Self::ReturnVoucher => (
+                ShowCommand::Voucher(VoucherCommand::Return(redemption(RedemptionStatus::Returning))).into(),
+                None,
+            ),
         }
     }
 }
