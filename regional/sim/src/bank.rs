@@ -1,12 +1,11 @@
 //! Later decisions of the customer's bank: it rejects pending payments, and opens and closes disputes.
 
-use domain::steps::ChargeStatus;
-use domain::{Command, Dispute, DisputeStatus, Outcome};
-use types::{PaymentId, RefundId};
+use domain::work::{ChargeStatus, Job, Runner};
+use domain::{Dispute, DisputeStatus, Outcome};
+use types::PaymentId;
 
 use crate::event::{Event, Place, ProcessRun};
-use crate::leaders::ReplyTo;
-use crate::process::wall;
+use crate::sagas::Task;
 use crate::world::World;
 
 impl World {
@@ -41,24 +40,23 @@ impl World {
     /// Journals the disputes that have changed, as the comparison with the provider does.
     pub fn compare_disputes(&mut self, run_id: ProcessRun, show: u8) {
         let is_reachable = self.is_open(Place::Region(run_id.at.region), Place::Provider);
-        let Some(state) = self.committed_show(run_id.at, show).filter(|_| is_reachable) else { return };
-        let changed = state.payments.values().filter_map(|payment| {
+        let sales = self.committed_state(run_id.at, show).and_then(|state| state.sales());
+        let Some(sales) = sales.filter(|_| is_reachable) else { return };
+        let changed = sales.payments.values().filter_map(|payment| {
             let dispute = *self.provider.disputes.get(&payment.id)?;
             (payment.dispute() != Some(dispute)).then_some((payment.id, dispute))
         });
         let changed: Vec<_> = changed.collect();
         for (payment, dispute) in changed {
-            let refund = RefundId::new(payment.show(), wall(self.now, 0), 0);
-            let command =
-                Command::SettlePayment { payment, outcome: Outcome::Disputed(dispute), chance: 0, refund };
-            self.execute_internal(run_id, payment.show(), command, ReplyTo::Discard);
+            let runner = Runner::outcome(payment, Outcome::Disputed(dispute));
+            self.spawn(run_id, Task::new(show, Job::Payment(payment), runner));
         }
     }
 
     /// A payment whose dispute is open, or differs in its journal.
     pub fn unsettled_dispute(&self) -> Option<PaymentId> {
         self.provider.disputes.iter().find_map(|(id, dispute)| {
-            let recorded = self.acknowledged(id.show()).and_then(|show| show.payments.get(id)?.dispute());
+            let recorded = self.acknowledged_payment(*id).and_then(|payment| payment.dispute());
             (dispute.status == DisputeStatus::Open || recorded != Some(*dispute)).then_some(*id)
         })
     }

@@ -4,7 +4,10 @@
 
 use std::rc::Rc;
 
-use domain::{Command, CommandRequest, Key, Method, ReservationStatus, Reserve, SeatSelection};
+use domain::{
+    Command, CommandRequest, Key, Method, ReservationStatus, Reserve, SalesCommand, SeatSelection,
+    ShowCommand,
+};
 use history::{Operation, Response};
 use types::{PaymentId, ReservationId, TicketId, UserId};
 use uuid::Uuid;
@@ -37,22 +40,26 @@ pub const STAFF: UserId = UserId(Uuid::from_u128(0x4001));
 
 fn needs_staff(command: &Command) -> bool {
     match command {
-        Command::Reserve(command) => command.by_staff,
-        Command::ChangeSeats(command) => command.by_staff,
-        Command::Cancel(command) => command.by_staff,
-        Command::StartPayment(command) => command.method == Method::Cash,
-        Command::Refund(_)
-        | Command::RefundManually(_)
-        | Command::ReverseHandout(_)
-        | Command::CancelItems(_)
-        | Command::CheckIn(_)
-        | Command::Exit(_)
-        | Command::ScanGroup(_)
-        | Command::KeepForCounter { .. }
-        | Command::UndoScan(_)
-        | Command::HandOutItems { .. }
-        | Command::MoveSeats(_)
-        | Command::RequestConfirmation { .. } => true,
+        Command::Show(ShowCommand::Reserve(command)) => command.by_staff,
+        Command::Show(ShowCommand::ChangeSeats(command)) => command.by_staff,
+        Command::Show(ShowCommand::Cancel(command)) => command.by_staff,
+        Command::Sales(SalesCommand::StartPayment(command)) => command.method == Method::Cash,
+        Command::Sales(
+            SalesCommand::Refund(_)
+            | SalesCommand::RefundManually(_)
+            | SalesCommand::ReverseHandout(_)
+            | SalesCommand::CancelItems(_),
+        )
+        | Command::Show(
+            ShowCommand::CheckIn(_)
+            | ShowCommand::Exit(_)
+            | ShowCommand::ScanGroup(_)
+            | ShowCommand::KeepForCounter { .. }
+            | ShowCommand::UndoScan(_)
+            | ShowCommand::HandOutItems { .. }
+            | ShowCommand::MoveSeats(_)
+            | ShowCommand::RequestConfirmation { .. },
+        ) => true,
         _ => false,
     }
 }
@@ -81,18 +88,18 @@ impl World {
     fn known(&self, show: u8, user: UserId) -> KnownState {
         let mut known = KnownState::default();
         let Some(state) = self.truths[usize::from(show)].show() else { return known };
-        for payment in state.payments.values() {
+        for payment in state.sales.payments.values() {
             known.owed.extend((payment.owed() > 0).then_some(payment.id));
             known.handed_out.extend(payment.last_handout().map(|_| payment.id));
         }
-        for reservation in state.of_customer(Some(user)) {
+        for reservation in state.sales.of_customer(Some(user)) {
             known.own.push(reservation.id);
             match reservation.status {
                 ReservationStatus::Reserved => known.unpaid.push(reservation.id),
                 ReservationStatus::Paid => known.paid.push(reservation.id),
                 _ => {}
             }
-            known.payments.extend(state.payments_of(&reservation).map(|payment| payment.id));
+            known.payments.extend(state.sales.payments_of(&reservation).map(|payment| payment.id));
             known.tickets.extend(reservation.tickets().map(|ticket| ticket.id));
         }
         known
@@ -142,6 +149,11 @@ impl World {
     }
 
     fn choose(&mut self, no: u32, user: UserId) -> Option<(u8, &'static str, Option<Command>)> {
+        if self.setup.emphasis == crate::Emphasis::GiftOrders && self.chance.chance(600) {
+            return self
+                .choose_gift_request(user)
+                .map(|(journal, what, command)| (journal, what, Some(command)));
+        }
         if self.setup.has_tills() {
             return self
                 .choose_beside_tills(no, user)
@@ -151,10 +163,11 @@ impl World {
             // Each client visits one company.
             let journals = [0, 3, 6].map(|first| first + no as usize % 3);
             let (show, what, command) = self.choose_purchase(journals, no, user)?;
-            return Some((self.names.show(show)?, what, Some(command)));
+            return Some((self.names.journal(show)?, what, Some(command)));
         }
         let show = u8::try_from(self.chance.below(self.setup.shows.into())).unwrap_or(0);
-        if self.names.shows[usize::from(show)].holds_records() {
+        // Only the journal of records follows the shows here.
+        if usize::from(show) >= self.facts.len() {
             let (what, request) = self.choose_store(show);
             return Some((show, what, request));
         }
@@ -204,7 +217,7 @@ impl World {
         let operation = self.history.len();
         self.history.push(Operation {
             client: no,
-            show: self.names.shows[usize::from(show)],
+            show: self.names.journals[usize::from(show)],
             key,
             what: what.to_owned(),
             start: now,
@@ -280,9 +293,9 @@ impl World {
             }
             let gateway = u8::try_from(self.chance.below(self.setup.regions.into())).unwrap_or(0);
             let user = UserId(Uuid::from_u128(0x4000));
-            let command = Command::Reserve(Reserve {
+            let command = ShowCommand::Reserve(Reserve {
                 id: ReservationId::new(
-                    self.names.shows[usize::from(show)],
+                    self.names.journals[usize::from(show)],
                     wall(self.now, 0),
                     self.chance32(),
                 ),
@@ -295,7 +308,8 @@ impl World {
                 by_staff: true,
                 items: Vec::new(),
                 or_for_guest: None,
-            });
+            })
+            .into();
             let request = Inquiry::Command(Rc::new(self.with_key(user, command)));
             let key = match &request {
                 Inquiry::Command(request) => request.key.as_ref().map(|key| history::hex(&key.id)),
@@ -304,7 +318,7 @@ impl World {
             let operation = self.history.len();
             self.history.push(Operation {
                 client: u32::MAX,
-                show: self.names.shows[usize::from(show)],
+                show: self.names.journals[usize::from(show)],
                 key,
                 what: "probe".into(),
                 start: self.now,

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use domain::{CommandRecord, CommandRequest, Decision};
+use domain::{Aggregate, CommandRecord, CommandRequest, Decision, Event, JournalState};
 use replication::Entry;
 
 use crate::event::{Ms, ProcessPlace, ProcessRun, ShowAnswer};
@@ -15,6 +15,20 @@ use crate::world::World;
 const UNDER_WAY: usize = 3;
 
 impl World {
+    /// The committed state of a journal that this process leads.
+    pub fn committed_state(&self, at: ProcessPlace, journal: u8) -> Option<&JournalState> {
+        let led =
+            self.processes.get(&at)?.led_shows.get(&journal).filter(|led| led.leader.committed() > 0)?;
+        Some(&led.states.as_ref()?.committed)
+    }
+
+    /// The events that a leader has committed for the command with this answer.
+    pub fn events_of(&self, at: ProcessPlace, journal: u8, answer: &ShowAnswer) -> Vec<Event> {
+        let &ShowAnswer::Done { seq, index, .. } = answer else { return Vec::new() };
+        let entry = self.processes[&at].led_shows.get(&journal).and_then(|led| led.log.get(seq as usize - 1));
+        entry.map_or_else(Vec::new, |entry| entry.payload.groups()[index as usize].events.clone())
+    }
+
     pub fn expire(&mut self, run_id: ProcessRun, show: u8) {
         let (now, skew) = (self.now, self.processes[&run_id.at].skew);
         let Some(led_show) = self.processes[&run_id.at].led_shows.get(&show) else { return };
@@ -43,7 +57,7 @@ impl World {
 
     fn decide_batch(&mut self, at: ProcessPlace, show: u8, messages: Vec<(Rc<CommandRequest>, ReplyTo)>) {
         let skew = self.processes[&at].skew;
-        let (clock, version) = (wall(self.now, skew), self.version(self.names.shows[usize::from(show)]));
+        let (clock, version) = (wall(self.now, skew), self.version(self.names.journals[usize::from(show)]));
         let Some(process) = self.processes.get_mut(&at) else { return };
         let run_id = process.run_id();
         let Some(led_show) = process.led_shows.get_mut(&show) else { return };
@@ -57,7 +71,7 @@ impl World {
             while wrong.is_none()
                 && let Some(next) = group.take().or_else(|| states.decided.next_offer(now))
             {
-                wrong = Rc::make_mut(&mut states.decided).apply_group(seq, groups.len(), &next).err();
+                wrong = Rc::make_mut(&mut states.decided).apply_record(seq, groups.len(), &next).err();
                 groups.push(Rc::new(next));
             }
         };
@@ -66,7 +80,7 @@ impl World {
         let due = CommandRecord { at: now, by: None, key: None, trace: None, from: None, events: lapsed };
         into(states, Some(due).filter(|due| !due.events.is_empty()), &mut groups);
         for (request, reply_to) in messages {
-            let answer = match states.decided.decide(&request, now, version) {
+            let answer = match states.decided.decide_request(&request, now, version) {
                 Decision::Do(events) => {
                     for event in &events {
                         self.counts.happened(event);
@@ -118,7 +132,7 @@ impl World {
         self.carry_out(at, show, effects);
     }
 
-    /// All entries up to `upto` are committed: applies them, answers callers, and starts payments.
+    /// All entries up to `upto` are committed: applies them, and answers callers.
     pub fn committed(&mut self, run_id: ProcessRun, show: u8, upto: u64) {
         self.counts.add("lead: committed");
         self.acknowledge(run_id.at, show, upto);
@@ -135,7 +149,7 @@ impl World {
                 self.fail("S1", format!("show {show}: a committed entry does not apply"));
                 return;
             }
-            self.pay(run_id, show, &batch.groups);
+
             self.answer_proven(run_id, show, batch.seq, batch.waiting);
         }
     }
@@ -230,6 +244,10 @@ impl World {
             })
             .collect();
         for (reply_to, response) in response {
+            if let (ReplyTo::Call { .. }, ShowAnswer::Done { repeated: false, .. }) = (reply_to, &response) {
+                let events = self.events_of(run_id.at, show, &response);
+                self.follow_request(run_id, show, &events);
+            }
             self.answer(run_id, reply_to, response);
         }
     }

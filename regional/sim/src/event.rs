@@ -4,10 +4,9 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 use std::rc::Rc;
 
-use domain::refund_steps::Refunded;
-use domain::steps::{Charge, ProviderError};
+use domain::work::{Step, StepResult};
 use domain::{CommandRequest, Refusal};
-use raft::state::{Command, ShowRecord};
+use raft::state::{Command, JournalRecord};
 use replication::{Ballot, Entry, Mark, Reply, Request, Restore};
 use types::{PaymentId, RefundId};
 
@@ -54,13 +53,14 @@ pub enum Event {
     ToGateway(u64, Attempt),
     /// A gateway sends a request, for the first time or again.
     Again(u64),
-    ToProvider(u64, Option<ProcessRun>, ProviderCall),
+    ToProvider(u64, Option<ProcessRun>, Box<Step>),
     /// The provider captures a late charge, and sends webhooks about it.
     Late(PaymentId),
     /// The customer's bank decides on a pending refund.
     RefundEnds(RefundId),
     /// The customer's bank rejects a pending payment, or opens or closes a dispute of a captured one.
     BankDecides(PaymentId),
+    ForwardArrives(u64),
     ForwardTimesOut(u64),
     Till(crate::tills::TillEvent),
     Client(u32),
@@ -127,7 +127,7 @@ pub enum ProcessEvent {
         incarnation: u64,
     },
     ShowRead {
-        record: ShowRecord,
+        record: JournalRecord,
         incarnations: Vec<u64>,
     },
     /// The caller of this request timed out.
@@ -136,20 +136,10 @@ pub enum ProcessEvent {
         call: u64,
         attempt: u32,
     },
-    Provided {
-        job: u64,
-        answer: Rc<ProviderAnswer>,
+    StepEnds {
+        step: u64,
+        result: Box<StepResult>,
     },
-}
-
-/// The provider's answer to a call.
-pub type ProviderAnswer = Result<ProviderRecord, ProviderError>;
-
-/// What the provider has about a payment or a refund; None if it does not know the id.
-#[derive(Clone, Debug)]
-pub enum ProviderRecord {
-    Charge(Option<Charge>),
-    Refund(Option<Refunded>),
 }
 
 /// One transaction in a region's store.
@@ -227,16 +217,6 @@ pub enum ShowAnswer {
     /// Nothing was done.
     Unavailable,
     Unknown,
-}
-
-/// A call to the provider.
-#[derive(Clone, Debug)]
-pub enum ProviderCall {
-    Charge { payment: PaymentId, amount: i64, token: String },
-    Find { payment: PaymentId },
-    Cancel { payment: PaymentId, amount: i64 },
-    Refund { refund: RefundId, payment: PaymentId, amount: i64 },
-    FindRefund { refund: RefundId },
 }
 
 /// Events by time. Those of the same time keep the order in which they were added.

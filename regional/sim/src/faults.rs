@@ -281,25 +281,25 @@ impl World {
         let show = usize::try_from(self.chance.below(self.setup.shows.into())).unwrap_or(0);
         let region = usize::try_from(self.chance.below(self.setup.regions.into())).unwrap_or(0);
         let to = self.names.regions[region].clone();
-        let Some(record) = self.registry.state.show(self.names.shows[show]) else { return };
+        let Some(record) = self.registry.state.journal(self.names.journals[show]) else { return };
         // Sometimes an operator uses an older epoch.
         let old = u64::from(self.chance.chance(150));
         if self.registry.is_up {
-            self.command(&Command::Move { show: record.id, to, if_epoch: record.epoch - old });
+            self.command(&Command::Move { journal: record.id, to, if_epoch: record.epoch - old });
         }
     }
 
     fn move_to(&mut self, region: u8) {
         let to = self.names.regions[usize::from(region)].clone();
-        let Some(record) = self.registry.state.show(self.names.shows[0]) else { return };
+        let Some(record) = self.registry.state.journal(self.names.journals[0]) else { return };
         if self.registry.is_up && record.owner != to {
-            self.command(&Command::Move { show: record.id, to, if_epoch: record.epoch });
+            self.command(&Command::Move { journal: record.id, to, if_epoch: record.epoch });
         }
     }
 
     fn change_replicas(&mut self) {
         let show = usize::try_from(self.chance.below(self.setup.shows.into())).unwrap_or(0);
-        let Some(record) = self.registry.state.show(self.names.shows[show]) else { return };
+        let Some(record) = self.registry.state.journal(self.names.journals[show]) else { return };
         // Two to four regions, nearly always with the owner among them.
         let mut set = self.names.regions.clone();
         let wanted = usize::try_from(self.chance.between(2, 4)).unwrap_or(3);
@@ -317,7 +317,7 @@ impl World {
         let quiet = self.restored_at == 0 || self.now > self.restored_at + 10_000;
         if self.registry.is_up && set.len() > 1 && whole && quiet {
             let replicas = set;
-            self.command(&Command::ChangeReplicas { show: record.id, replicas, if_epoch: record.epoch });
+            self.command(&Command::ChangeReplicas { journal: record.id, replicas, if_epoch: record.epoch });
         }
     }
 
@@ -328,9 +328,9 @@ impl World {
             let present = self.incarnation(other);
             let database = &self.databases[usize::from(other)];
             (0..self.setup.shows).all(|show| {
-                let id = self.names.shows[usize::from(show)];
+                let id = self.names.journals[usize::from(show)];
                 let name = &self.names.regions[usize::from(other)];
-                let record = self.registry.state.show(id);
+                let record = self.registry.state.journal(id);
                 let member = record.is_some_and(|r| r.replicas.contains(name) || r.prior.contains(name));
                 let replica = database.content.replicas.get(&show);
                 !member || replica.map_or(0, |replica| replica.head.incarnation) == present

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use domain::{CommandRecord, JournalState};
+use domain::{Aggregate, CommandRecord, JournalState};
 use replication::Entry;
 
 use crate::kind::Sim;
@@ -16,7 +16,7 @@ pub fn fold_in(state: &mut Option<Rc<JournalState>>, entry: &Entry<Sim>) -> Resu
         Some(state) => {
             // Any process may continue from a snapshot.
             if entry.seq.is_multiple_of(SNAPSHOT_EVERY) {
-                let restored = JournalState::from_snapshot(state.id(), &state.to_snapshot());
+                let restored = JournalState::from_snapshot(&state.to_snapshot());
                 *state = Rc::new(restored.ok_or("a snapshot cannot be read")?);
             }
             // An entry that only begins a leadership needs the copy too, because it advances the numbers.

@@ -86,7 +86,7 @@ impl World {
         let (show, nth, avoid) = (call.show, call.nth, call.avoid);
         let request = call.request.clone();
         let home = ProcessPlace {
-            region: self.names.region(&self.facts[usize::from(show)].home).unwrap_or(0),
+            region: self.names.region(&self.openings[usize::from(show)].home).unwrap_or(0),
             slot: 0,
         };
         let preferred = self.upstream(gateway, show).unwrap_or(home);

@@ -16,7 +16,6 @@ use crate::kind::{Payload, Sim};
 use crate::process::wall;
 use crate::trace;
 use crate::world::World;
-use crate::year::{book_opening, company_of};
 
 /// An attempt to lead is abandoned after this time.
 const PATIENCE: Ms = 4_000;
@@ -61,10 +60,13 @@ pub struct Batch {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplyTo {
-    Call { call: u64, attempt: u32 },
-    Job(u64),
+    Call {
+        call: u64,
+        attempt: u32,
+    },
+    /// A saga of this process, by the number of its step.
+    Saga(u64),
     Forwarded(u64),
-    Basket(u64),
     Discard,
 }
 
@@ -341,8 +343,8 @@ impl World {
                 }
                 Effect::Committed { upto } => self.committed(run_id, show, upto),
                 Effect::Settled { epoch } => {
-                    let show = self.names.shows[usize::from(show)];
-                    let command = Box::new(raft::state::Command::Settled { show, epoch });
+                    let journal = self.names.journals[usize::from(show)];
+                    let command = Box::new(raft::state::Command::Settled { journal, epoch });
                     let message = crate::event::ToRegistry::Command { from: Some(run_id), command };
                     self.send(Place::Region(at.region), Place::Registry, Event::ToRegistry(message));
                 }
@@ -416,20 +418,8 @@ impl World {
             |events| Rc::new(CommandRecord { at, by: None, key: None, trace: None, from: None, events });
         groups.push(group(vec![led]));
         if state.is_none() {
-            let facts = self.facts[usize::from(show)].clone();
-            let balances = self
-                .day
-                .as_ref()
-                .map_or(&crate::tills::GIFT_CARDS[..], |day| &day.gift_cards[company_of(facts.show)]);
-            match facts.show.is_book().then(|| book_opening(&facts, balances)) {
-                Some(opening) => {
-                    groups.extend(opening.into_iter().map(|event| group(vec![event])));
-                }
-                None if facts.show.holds_records() => {
-                    groups.push(group(vec![Happened::RecordsOpened { journal: facts.show }]));
-                }
-                None => groups.push(group(vec![Happened::Created(Box::new(facts))])),
-            }
+            let events = &self.openings[usize::from(show)].events;
+            groups.extend(events.iter().map(|event| group(vec![event.clone()])));
         }
         let led = Payload::new(groups);
         let last = log.last().map(Entry::mark).unwrap_or_default();
@@ -465,9 +455,8 @@ impl World {
     pub fn answer(&mut self, run_id: ProcessRun, reply_to: ReplyTo, response: ShowAnswer) {
         match reply_to {
             ReplyTo::Discard => {}
-            ReplyTo::Forwarded(id) => self.forward_returns(run_id, id, &response),
-            ReplyTo::Basket(attempt) => self.step_returns(run_id, attempt, response),
-            ReplyTo::Job(job) => self.job_receives(run_id, job, response),
+            ReplyTo::Forwarded(step) => self.forward_returns(run_id, step, &response),
+            ReplyTo::Saga(step) => self.own_command_returns(run_id, step, &response),
             ReplyTo::Call { call, attempt } => {
                 self.report_store(run_id.at, call, &response);
                 let Some(region) = self.calls.get(&call).map(|call| call.gateway) else { return };

@@ -1,6 +1,6 @@
 //! The simulation: a whole platform under one virtual clock, where one seed determines one run. The cores are
-//! the real ones: the show (`show`), replica, leader and recovery (`replication`), the registry's state
-//! machine (`raft::state`), and the steps of the payment saga (`domain::steps`). Around them are small shells
+//! the real ones: the rules (`domain`), replica, leader and recovery (`replication`), the registry's state
+//! machine (`raft::state`), and the saga runner (`domain::work`). Around them are small shells
 //! without I/O, tasks or clocks, and a network, stores and a provider that fail in every way that
 //! `docs/internals/protocol.md` names. `docs/internals/simulation.md` describes what is simulated and what is not.
 
@@ -15,7 +15,7 @@ mod faults;
 mod fold;
 mod forward;
 mod gateway;
-mod jobs;
+mod gift_orders;
 mod kind;
 mod leaders;
 mod process;
@@ -26,8 +26,10 @@ mod registry;
 mod replica;
 mod request_choice;
 mod run;
+mod sagas;
 mod scripts;
 mod setup;
+mod steps;
 mod tills;
 mod trace;
 mod truth;

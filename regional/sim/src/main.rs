@@ -30,7 +30,8 @@ fn main() -> ExitCode {
 
 /// The scenario that a variable selects, with the variable's name.
 fn scenario() -> Option<(&'static str, Emphasis)> {
-    let all = [("TILLS", Emphasis::Tills), ("WAITING", Emphasis::WaitingLists)];
+    let all =
+        [("TILLS", Emphasis::Tills), ("GIFTS", Emphasis::GiftOrders), ("WAITING", Emphasis::WaitingLists)];
     all.into_iter().find(|(name, _)| std::env::var(name).is_ok_and(|value| value == "1"))
 }
 
@@ -115,6 +116,7 @@ fn many(first: u64, seeds: u64) -> ExitCode {
     }
     let never = match scenario() {
         Some((_, Emphasis::Tills)) => counts.missing_at_tills(),
+        Some((_, Emphasis::GiftOrders)) => counts.missing_in_gift_orders(),
         Some((_, Emphasis::WaitingLists)) => counts.missing_in_waiting_lists(),
         _ => counts.missing().into_iter().map(Into::into).collect(),
     };

@@ -11,12 +11,13 @@ use raft::state::Command;
 use replication::replica::Standing;
 use replication::{Ballots, Limits, Recovery};
 
+use crate::counts::first_word;
 use crate::event::{
     Event, Message, Ms, Operation, Place, ProcessEvent, ProcessPlace, ProcessRun, StoreWork, ToRegistry,
 };
-use crate::jobs::Job;
 use crate::kind::{BrokenRule, Sim};
 use crate::leaders::{LedShow, ReplyTo};
+use crate::sagas::Task;
 use crate::view::View;
 use crate::world::World;
 
@@ -43,7 +44,8 @@ pub struct Process {
     /// When the process may next try to lead each show.
     pub rests: BTreeMap<u8, Ms>,
     pub wrote: bool,
-    pub jobs: BTreeMap<u64, Job>,
+    /// The sagas under way, by the number of the step that each waits for.
+    pub tasks: BTreeMap<u64, Task>,
     requested_at: Ms,
 }
 
@@ -72,7 +74,7 @@ impl Process {
             recoveries: BTreeMap::new(),
             rests: BTreeMap::new(),
             wrote: false,
-            jobs: BTreeMap::new(),
+            tasks: BTreeMap::new(),
             requested_at: 0,
         }
     }
@@ -104,7 +106,9 @@ impl World {
         let Some(process) = self.processes.get_mut(&at) else { return };
         process.is_up = false;
         process.led_shows.clear();
-        process.jobs.clear();
+        for task in std::mem::take(&mut process.tasks).into_values() {
+            self.counts.add_named(format!("saga: {} is killed", first_word(&task.job)));
+        }
         process.recoveries.clear();
         self.trace.log(self.now, || format!("killed {at:?}"));
         self.break_attempts(at);
@@ -180,7 +184,7 @@ impl World {
             ProcessEvent::TimedOut { show, call, attempt } => {
                 self.timed_out(run_id, show, ReplyTo::Call { call, attempt })
             }
-            ProcessEvent::Provided { job, answer } => self.provided(run_id, job, &answer),
+            ProcessEvent::StepEnds { step, result } => self.resume(run_id, step, *result),
         }
     }
 

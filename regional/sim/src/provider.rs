@@ -3,16 +3,14 @@
 //! soon forgets that it has seen a refund's id, and then refunds again.
 
 use std::collections::BTreeMap;
-use std::rc::Rc;
 
-use domain::refund_steps::Refunded;
-use domain::steps::{Charge, ChargeStatus, ProviderError};
-use domain::{Dispute, DisputeStatus, PaymentStatus};
+use domain::work::{
+    Call, Charge, ChargeStatus, Prepared, ProviderError, ProviderRefund, RefundCall, Refunded, Reply, Step,
+};
+use domain::{Dispute, DisputeStatus, Method, PaymentStatus};
 use types::{PaymentId, RefundId};
 
-use crate::event::{
-    Event, Message, Ms, Place, ProcessEvent, ProcessRun, ProviderAnswer, ProviderCall, ProviderRecord,
-};
+use crate::event::{Event, Message, Ms, Place, ProcessRun};
 use crate::world::World;
 
 /// How long the provider recognizes a repeated refund: longer than any call can be under way.
@@ -93,8 +91,8 @@ impl Provider {
     }
 }
 
-fn charge_record(payment: PaymentId, booked: &Booked) -> ProviderRecord {
-    ProviderRecord::Charge(Some(Charge {
+fn charge_record(payment: PaymentId, booked: &Booked) -> Reply {
+    Reply::Charge(Some(Charge {
         id: payment.to_string(),
         status: booked.status,
         reason: None,
@@ -103,14 +101,54 @@ fn charge_record(payment: PaymentId, booked: &Booked) -> ProviderRecord {
 }
 
 impl World {
-    /// A call reached the provider. `run_id` is the process that still waits for the answer, if any.
-    pub fn provider_receives(&mut self, job: u64, run_id: Option<ProcessRun>, provider_call: ProviderCall) {
-        if self.forward_call(job, run_id, &provider_call) {
-            return;
+    /// Sends a call to the provider. A missing answer is reported after a while.
+    pub fn call_provider(&mut self, run_id: ProcessRun, number: u64, step: Step) {
+        // Online payments go to a provider that chooses its own ids, and that no call reaches without the reference.
+        let is_online =
+            |id| self.acknowledged_payment(id).is_some_and(|payment| payment.method == Method::Online);
+        let what = match &step {
+            Step::Prepare(id) if !is_online(*id) => return self.resume(run_id, number, Ok(Reply::Done)),
+            Step::Charge { payment, .. } if is_online(payment.id) && payment.reference().is_none() => {
+                self.counts.add("saga: not prepared");
+                return self.resume(run_id, number, Ok(Reply::Charge(None)));
+            }
+            Step::Charge { call: Call::Charge, .. } => "provider: charge",
+            Step::Charge { call: Call::Find, .. } => "provider: find",
+            Step::Charge { call: Call::Cancel, .. } => "provider: cancel",
+            Step::Refund { call: RefundCall::Send, .. } => "provider: refund",
+            Step::Refund { call: RefundCall::Find, .. } => "provider: find refund",
+            _ => "provider: prepare",
+        };
+        self.counts.add(what);
+        let region = Place::Region(run_id.at.region);
+        let lost = self.chance.chance(self.setup.provider) || !self.is_open(region, Place::Provider);
+        // A call that timed out may still be on its way (R9).
+        let late = self.chance.chance(self.setup.provider);
+        if !lost {
+            let at = if late { self.soon(1_000, 15_000) } else { self.soon(10, 120) };
+            self.queue.push(at, Event::ToProvider(number, (!late).then_some(run_id), Box::new(step)));
         }
+        if lost || late {
+            self.counts.add(if lost { "provider: call lost" } else { "provider: call late" });
+            self.no_answer(run_id, number);
+        }
+    }
+
+    fn no_answer(&mut self, run_id: ProcessRun, number: u64) {
+        let at = self.soon(500, 2_000);
+        self.end_step(at, run_id, number, Err(ProviderError::Unknown("no answer in time".into()).into()));
+    }
+
+    /// A call reached the provider. `run_id` is the process that still waits for the answer, if any.
+    pub fn provider_receives(&mut self, number: u64, run_id: Option<ProcessRun>, step: Step) {
         let now = self.now;
-        let answer = match provider_call {
-            ProviderCall::Charge { payment, amount, token } => {
+        let answer = match step {
+            Step::Prepare(id) => {
+                Ok(Reply::Prepared(Prepared { reference: format!("ref-{id}"), action_url: None }))
+            }
+            Step::Charge { call: Call::Charge, ref payment, amount } => {
+                let (payment, amount, token) =
+                    (payment.id, amount.amount, payment.token().unwrap_or_default());
                 let is_new = !self.provider.charges.contains_key(&payment);
                 if is_new && self.chance.chance(self.setup.provider / 3) {
                     let error = if self.chance.chance(600) {
@@ -120,16 +158,16 @@ impl World {
                         self.counts.add("provider: refused");
                         ProviderError::Refused("answered 422".into())
                     };
-                    self.send_provider_answer(job, run_id, Err(error));
+                    self.send_provider_answer(number, run_id, Err(error));
                     return;
                 }
-                let booked = self.provider.charge(payment, amount, &token);
+                let booked = self.provider.charge(payment, amount, token);
                 // A provider may later capture a charge that it declined. An abandoned one stays pending.
-                if is_new && ["late", "fickle"].contains(&&*token) {
+                if is_new && ["late", "fickle"].contains(&token) {
                     let at = self.soon(500, 6_000);
                     self.queue.push(at, Event::Late(payment));
                 }
-                if is_new && ["rejected", "disputed"].contains(&&*token) {
+                if is_new && ["rejected", "disputed"].contains(&token) {
                     self.plan_bank_decision(payment);
                 }
                 if !is_new && booked.status == ChargeStatus::Canceled {
@@ -138,30 +176,33 @@ impl World {
                 self.trace.log(now, || format!("provider: charge {payment} {:?}", booked.status));
                 Ok(charge_record(payment, &booked))
             }
-            ProviderCall::Find { payment } => Ok(self
-                .provider
-                .charges
-                .get(&payment)
-                .map_or(ProviderRecord::Charge(None), |booked| charge_record(payment, booked))),
-            ProviderCall::Cancel { payment, amount } => {
-                Ok(charge_record(payment, &self.provider.cancel(payment, amount)))
+            Step::Charge { call: Call::Find, payment, .. } => {
+                let found = self.provider.charges.get(&payment.id);
+                Ok(found.map_or(Reply::Charge(None), |booked| charge_record(payment.id, booked)))
             }
-            ProviderCall::Refund { refund, payment, amount } => {
+            Step::Charge { call: Call::Cancel, payment, amount } => {
+                Ok(charge_record(payment.id, &self.provider.cancel(payment.id, amount.amount)))
+            }
+            Step::Refund {
+                call: RefundCall::Send,
+                refund: ProviderRefund { id: refund, payment, amount, .. },
+            } => {
                 self.trace.log(now, || format!("provider: refund {refund} of {payment}"));
                 let status = self.fate_of_refund();
-                let refunded = self.provider.refund(refund, payment, amount, status, now);
+                let refunded = self.provider.refund(refund, payment, amount.amount, status, now);
                 if matches!(refunded, Ok(Refunded::Pending)) {
                     let at = self.soon(500, 9_000);
                     self.queue.push(at, Event::RefundEnds(refund));
                 }
-                refunded.map(|status| ProviderRecord::Refund(Some(status)))
+                refunded.map(|status| Reply::Refund(Some(status)))
             }
-            ProviderCall::FindRefund { refund } => {
-                let found = self.provider.refunds.iter().rfind(|booked| booked.id == refund);
-                Ok(ProviderRecord::Refund(found.map(|booked| booked.status.clone())))
+            Step::Refund { call: RefundCall::Find, refund } => {
+                let found = self.provider.refunds.iter().rfind(|booked| booked.id == refund.id);
+                Ok(Reply::Refund(found.map(|booked| booked.status.clone())))
             }
+            other => unreachable!("the provider has no call for {other:?}"),
         };
-        self.send_provider_answer(job, run_id, answer);
+        self.send_provider_answer(number, run_id, answer);
     }
 
     fn fate_of_refund(&mut self) -> Refunded {
@@ -183,16 +224,21 @@ impl World {
         }
     }
 
-    pub fn send_provider_answer(&mut self, job: u64, run_id: Option<ProcessRun>, answer: ProviderAnswer) {
+    fn send_provider_answer(
+        &mut self,
+        number: u64,
+        run_id: Option<ProcessRun>,
+        answer: Result<Reply, ProviderError>,
+    ) {
         let Some(run_id) = run_id else { return };
         let open = self.is_open(Place::Provider, Place::Region(run_id.at.region));
         if !open || self.chance.chance(self.setup.provider) {
             self.counts.add("provider: answer lost");
-            self.no_answer(run_id, job);
+            self.no_answer(run_id, number);
             return;
         }
         let at = self.soon(10, 120);
-        self.queue.push(at, Event::For(run_id, ProcessEvent::Provided { job, answer: Rc::new(answer) }));
+        self.end_step(at, run_id, number, answer.map_err(Into::into));
     }
 
     /// Captures a late charge, and sends webhooks about it: some lost, some late, several at once, and again
@@ -203,8 +249,7 @@ impl World {
             return;
         }
         booked.status = ChargeStatus::Succeeded;
-        let show = self.names.show(payment.show()).and_then(|no| self.truths[usize::from(no)].show());
-        let known = show.and_then(|show| show.payments.get(&payment)).map(|payment| payment.status);
+        let known = self.acknowledged_payment(payment).map(|payment| payment.status);
         if !matches!(known, None | Some(PaymentStatus::Pending | PaymentStatus::Failed)) {
             return;
         }
@@ -213,7 +258,7 @@ impl World {
         for _ in 0..self.chance.below(4) {
             // Through any gateway, to the process that the gateway takes for the owner's.
             let gateway = u8::try_from(self.chance.below(self.setup.regions.into())).unwrap_or(0);
-            let at = self.names.show(payment.show()).and_then(|show| self.upstream(gateway, show));
+            let at = self.names.journal(payment.journal()).and_then(|show| self.upstream(gateway, show));
             if let Some(at) = at.filter(|at| self.is_open(Place::Provider, Place::Region(at.region))) {
                 let late = self.soon(10, 8_000);
                 self.queue.push(late, Event::Arrives(at, Message::Webhook { payment }));

@@ -4,14 +4,25 @@
 use std::collections::BTreeSet;
 
 use domain::records::{Record, Store, StoreId, StoreOutcome};
-use domain::{Command, Event};
+use domain::{Command, Created, Event};
 
 use crate::event::{Inquiry, ProcessPlace, ShowAnswer};
+use crate::setup::Opening;
 use crate::world::World;
 
 /// In every fifth seed, a cinema's journal takes the place of the last show.
 pub fn has_records(seed: u64) -> bool {
     seed % 5 == 2
+}
+
+/// The journal of the records of this show's cinema.
+pub fn opening(show: &Created) -> Opening {
+    let journal = show.cinema.records();
+    Opening {
+        journal: journal.into(),
+        home: show.home.clone(),
+        events: vec![Event::RecordsOpened { journal }],
+    }
 }
 
 /// What a leader has told a client about a store.

@@ -67,7 +67,7 @@ impl World {
         self.counts.add(match (command, &answer) {
             (_, Answer::Refused { .. }) => "registry: refused",
             (Command::OpenSession(_), _) => "registry: session",
-            (Command::CreateShow { .. }, _) => "registry: show",
+            (Command::CreateJournal { .. }, _) => "registry: show",
             (Command::RegionDown { .. }, _) => "registry: region down",
             (Command::RegionUp { .. }, _) => "registry: region up",
             (Command::Drain { .. }, _) => "registry: drain",
@@ -146,8 +146,8 @@ impl World {
                 self.send(Place::Registry, Place::Region(run_id.at.region), Event::For(run_id, reply));
             }
             ToRegistry::ReadShow { run_id, show } => {
-                let id = self.names.shows[usize::from(show)];
-                let Some(record) = self.registry.state.show(id) else { return };
+                let id = self.names.journals[usize::from(show)];
+                let Some(record) = self.registry.state.journal(id) else { return };
                 let incarnations = (0..self.setup.regions).map(|region| self.incarnation(region)).collect();
                 let reply = Event::For(run_id, ProcessEvent::ShowRead { record, incarnations });
                 self.send(Place::Registry, Place::Region(run_id.at.region), reply);
@@ -201,8 +201,8 @@ impl World {
         if self.now < self.registry.moved_at + 500 {
             return;
         }
-        for no in 0..self.names.shows.len() {
-            let Some(show) = self.registry.state.show(self.names.shows[no]) else { continue };
+        for no in 0..self.names.journals.len() {
+            let Some(show) = self.registry.state.journal(self.names.journals[no]) else { continue };
             let state = |name: &types::RegionName| {
                 self.registry.state.regions().find(|region| region.name == *name).map(|region| region.state)
             };
@@ -220,7 +220,7 @@ impl World {
                 continue;
             };
             self.registry.moved_at = self.now;
-            self.command(&Command::Relocate { show: show.id, to, if_epoch: show.epoch });
+            self.command(&Command::Relocate { journal: show.id, to, if_epoch: show.epoch });
             return;
         }
     }

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use raft::state::ShowRecord;
+use raft::state::JournalRecord;
 use replication::{Answer, Ballot, Recovery, RecoveryEffect, Reply, Request, Term, Unable};
 
 use crate::event::{
@@ -139,8 +139,8 @@ impl World {
 
     /// Starts the recovery of one show, with a record that the registry sent after it had recorded the new
     /// incarnation.
-    pub fn show_read(&mut self, run_id: ProcessRun, record: &ShowRecord, incarnations: &[u64]) {
-        let Some(show) = self.names.show(record.id) else { return };
+    pub fn show_read(&mut self, run_id: ProcessRun, record: &JournalRecord, incarnations: &[u64]) {
+        let Some(show) = self.names.journal(record.id) else { return };
         let now = self.now;
         let rules = self.rules;
         let own = self.databases[usize::from(run_id.at.region)].replica(show).head.clone();

@@ -3,7 +3,7 @@
 use domain::{
     Cancel, CancelItems, ChangeSeats, ChangeShow, CheckIn, Command, Contact, CorrectableFacts, Exit,
     ManualRefund, Method, MoveSeats, NamedLines, NewRefund, OrderedItem, Origin, Reserve, ReverseHandout,
-    SeatSelection, StartPayment, UndoScan,
+    SalesCommand, SeatSelection, ShowCommand, StartPayment, UndoScan,
 };
 use types::{PaymentId, RefundId, ReservationId, TicketId, UserId};
 
@@ -58,7 +58,7 @@ impl World {
         user: UserId,
         known: &KnownState,
     ) -> Option<(&'static str, Option<Command>)> {
-        let id = self.names.shows[usize::from(show)];
+        let id = self.names.journals[usize::from(show)];
         let now: Ms = self.now;
         let at = wall(now, 0);
         let (chance, refund) = (self.chance32(), RefundId::new(id, at, self.chance32()));
@@ -80,7 +80,7 @@ impl World {
             let customer = (!guest).then_some(user);
             let origin = Some(Origin(1));
             let items = if world.facts[usize::from(show)].terms.is_some() { popcorn(2) } else { Vec::new() };
-            Command::Reserve(Reserve {
+            ShowCommand::Reserve(Reserve {
                 id,
                 reference: "R".into(),
                 customer,
@@ -92,6 +92,7 @@ impl World {
                 items,
                 or_for_guest: None,
             })
+            .into()
         };
         Some(match self.chance.weighed(&WANTS)? {
             Want::Read => ("read", None),
@@ -106,7 +107,10 @@ impl World {
             Want::Change => {
                 let reservation = *self.chance.one(&known.own)?;
                 let seats = seats(self);
-                ("change", Some(Command::ChangeSeats(ChangeSeats { reservation, seats, by_staff })))
+                (
+                    "change",
+                    Some(ShowCommand::ChangeSeats(ChangeSeats { reservation, seats, by_staff }).into()),
+                )
             }
             Want::Pay => {
                 let of = if self.chance.chance(850) { &known.unpaid } else { &known.own };
@@ -119,31 +123,37 @@ impl World {
                 let id = PaymentId::new(id, at, self.chance32());
                 (
                     "pay",
-                    Some(Command::StartPayment(StartPayment {
-                        id,
-                        reservation,
-                        method,
-                        token,
-                        limit: None,
-                        chance,
-                    })),
+                    Some(
+                        SalesCommand::StartPayment(StartPayment {
+                            id,
+                            reservation,
+                            method,
+                            token,
+                            limit: None,
+                            chance,
+                        })
+                        .into(),
+                    ),
                 )
             }
             Want::Cancel => {
                 let reservation = *self.chance.one(&known.own)?;
                 if self.facts[usize::from(show)].terms.is_some() && self.chance.chance(300) {
                     let cancel = CancelItems { reservation, items: popcorn(1), refund };
-                    return Some(("cancel an item", Some(Command::CancelItems(cancel))));
+                    return Some(("cancel an item", Some(SalesCommand::CancelItems(cancel).into())));
                 }
                 let seats = self.chance.chance(300).then(|| {
                     let seat = self.chance.one(&SEATS).copied().unwrap_or("A1");
                     vec![seat.to_owned()]
                 });
-                ("cancel", Some(Command::Cancel(Cancel { reservation, seats, by_staff, refund })))
+                ("cancel", Some(ShowCommand::Cancel(Cancel { reservation, seats, by_staff, refund }).into()))
             }
             Want::Refund if !known.handed_out.is_empty() && self.chance.chance(400) => {
                 let (payment, by_manager) = (*self.chance.one(&known.handed_out)?, self.chance.chance(500));
-                ("reverse a handout", Some(Command::ReverseHandout(ReverseHandout { payment, by_manager })))
+                (
+                    "reverse a handout",
+                    Some(SalesCommand::ReverseHandout(ReverseHandout { payment, by_manager }).into()),
+                )
             }
             Want::Refund => {
                 let payments = if known.owed.is_empty() { &known.payments } else { &known.owed };
@@ -153,47 +163,61 @@ impl World {
                 if self.chance.chance(250) {
                     let refund =
                         ManualRefund { payment, amount: None, reason, in_cash: self.chance.chance(500) };
-                    return Some(("refund manually", Some(Command::RefundManually(refund))));
+                    return Some(("refund manually", Some(SalesCommand::RefundManually(refund).into())));
                 }
                 let seat = self.first_seat(payment).filter(|_| self.chance.chance(300));
                 let lines = NamedLines { seats: seat.into_iter().collect(), items: Vec::new() };
-                ("refund", Some(Command::Refund(NewRefund { id: refund, payment, amount, reason, lines })))
+                (
+                    "refund",
+                    Some(
+                        SalesCommand::Refund(NewRefund { id: refund, payment, amount, reason, lines }).into(),
+                    ),
+                )
             }
             Want::CheckIn => {
                 let ticket = *self.chance.one(&known.tickets)?;
                 let nonce = format!("n{}", self.chance.below(12));
                 match self.chance.below(8) {
-                    0 => ("leave the hall", Some(Command::Exit(Exit { ticket, nonce, at: None }))),
+                    0 => ("leave the hall", Some(ShowCommand::Exit(Exit { ticket, nonce, at: None }).into())),
                     1 => {
                         let reason = "wrong person".to_owned();
-                        ("undo a scan", Some(Command::UndoScan(UndoScan { ticket, nonce, reason })))
+                        (
+                            "undo a scan",
+                            Some(ShowCommand::UndoScan(UndoScan { ticket, nonce, reason }).into()),
+                        )
                     }
                     _ => {
                         let force = self.chance.chance(100);
-                        ("check in", Some(Command::CheckIn(CheckIn { ticket, nonce, at: None, force })))
+                        (
+                            "check in",
+                            Some(ShowCommand::CheckIn(CheckIn { ticket, nonce, at: None, force }).into()),
+                        )
                     }
                 }
             }
             Want::Block => {
                 let seats = vec![self.chance.one(&SEATS)?.to_string()];
                 if self.chance.chance(600) {
-                    ("unblock", Some(Command::Unblock { seats }))
+                    ("unblock", Some(ShowCommand::Unblock { seats }.into()))
                 } else {
-                    ("block", Some(Command::Block { seats, reason: "broken".into() }))
+                    ("block", Some(ShowCommand::Block { seats, reason: "broken".into() }.into()))
                 }
             }
             Want::Manage => {
                 if self.chance.chance(120) {
-                    ("cancel the show", Some(Command::CancelShow { reason: "no power".into() }))
+                    ("cancel the show", Some(ShowCommand::CancelShow { reason: "no power".into() }.into()))
                 } else {
                     let starts_at = Some(self.facts[usize::from(show)].starts_at);
                     (
                         "change the show",
-                        Some(Command::ChangeShow(ChangeShow {
-                            starts_at,
-                            on_sale_at: Some(None),
-                            ..ChangeShow::default()
-                        })),
+                        Some(
+                            ShowCommand::ChangeShow(ChangeShow {
+                                starts_at,
+                                on_sale_at: Some(None),
+                                ..ChangeShow::default()
+                            })
+                            .into(),
+                        ),
                     )
                 }
             }
@@ -203,8 +227,8 @@ impl World {
     }
 
     fn first_seat(&self, payment: PaymentId) -> Option<String> {
-        let show = self.acknowledged(payment.show())?;
-        let line = *show.reservation_of(show.payments.get(&payment)?.value()).seats.first()?;
+        let show = self.acknowledged(payment.journal())?.as_show()?;
+        let line = *show.sales.reservation_of(show.sales.payments.get(&payment)?.value()).seats.first()?;
         Some(show.plan.place(line.seat).name.to_owned())
     }
 
@@ -218,45 +242,48 @@ impl World {
                     ..domain::DetailsPatch::default()
                 };
                 let own_runtime_min = Some(80 + n);
-                Command::ChangeShow(ChangeShow {
+                ShowCommand::ChangeShow(ChangeShow {
                     details: Box::new(details),
                     own_runtime_min,
                     ..ChangeShow::default()
                 })
+                .into()
             }
-            0 => Command::CorrectFacts(CorrectableFacts {
+            0 => ShowCommand::CorrectFacts(CorrectableFacts {
                 runtime_min: Some(90 + n),
                 ..CorrectableFacts::default()
-            }),
+            })
+            .into(),
             1 => {
                 let mut prices = self.facts[usize::from(show)].prices.clone();
                 prices.iter_mut().filter(|p| p.amount > 0).for_each(|p| p.amount += 100 * i64::from(n));
-                Command::ChangeShow(ChangeShow { prices: Some(prices), ..ChangeShow::default() })
+                ShowCommand::ChangeShow(ChangeShow { prices: Some(prices), ..ChangeShow::default() }).into()
             }
             2 => {
                 // Never below the limit that the show began with, so that customers can still buy.
                 let first = self.facts[usize::from(show)].rules.max_seats_per_customer;
                 let limit = first.map(|first| first.saturating_add(n.unsigned_abs()));
-                Command::ChangeShow(ChangeShow {
+                ShowCommand::ChangeShow(ChangeShow {
                     max_seats_per_customer: Some(limit),
                     ..ChangeShow::default()
                 })
+                .into()
             }
             3 => {
                 let reservation = *self.chance.one(&known.paid)?;
                 let contact = self.chance.chance(500).then(|| Contact::counted(&format!("{n}@example.org")));
-                Command::RequestConfirmation { reservation, contact }
+                ShowCommand::RequestConfirmation { reservation, contact }.into()
             }
             _ => {
                 let reservation = *self.chance.one(&known.paid)?;
                 let state = self.truths[usize::from(show)].show()?;
-                let seats = &state.reservations.get(&reservation)?.value().seats;
+                let seats = &state.sales.reservations.get(&reservation)?.value().seats;
                 let from = state.plan.place(seats.first()?.seat).name.to_owned();
                 let to = (*self.chance.one(&SEATS)?).to_owned();
                 let (blocks_old, chance) = (self.chance.chance(300), self.chance32());
                 let moves = vec![(from, to)];
                 let reason = "broken".into();
-                Command::MoveSeats(MoveSeats {
+                ShowCommand::MoveSeats(MoveSeats {
                     reservation,
                     moves,
                     reason,
@@ -264,6 +291,7 @@ impl World {
                     by_staff: true,
                     chance,
                 })
+                .into()
             }
         })
     }
@@ -274,7 +302,7 @@ impl World {
         known: &KnownState,
         reserve: impl Fn(&mut Self, SeatSelection) -> Command,
     ) -> Option<Command> {
-        let id = self.names.shows[usize::from(show)];
+        let id = self.names.journals[usize::from(show)];
         let at = wall(0, 0);
         let seat = |name: &str, category: Option<&str>| (name.to_owned(), category.map(str::to_owned));
         let refund = RefundId::new(id, at, self.chance32());
@@ -286,25 +314,29 @@ impl World {
             3 => reserve(self, SeatSelection::Seats(vec![seat("C1", None), seat("C1", None)])),
             4 => reserve(self, SeatSelection::Seats(vec![seat("A2", None)])),
             5 => reserve(self, SeatSelection::Best { count: 17, kind: None, category: None }),
-            6 => Command::Cancel(Cancel { reservation: unknown_id, seats: None, by_staff: false, refund }),
+            6 => {
+                ShowCommand::Cancel(Cancel { reservation: unknown_id, seats: None, by_staff: false, refund })
+                    .into()
+            }
             7 => {
                 let payment = PaymentId::new(id, at, 7);
-                Command::Refund(NewRefund {
+                SalesCommand::Refund(NewRefund {
                     id: refund,
                     payment,
                     amount: None,
                     reason: "x".into(),
                     lines: NamedLines::default(),
                 })
+                .into()
             }
             8 => {
                 let ticket = TicketId::new(id, at, 7);
-                Command::CheckIn(CheckIn { ticket, nonce: "x".into(), at: None, force: false })
+                ShowCommand::CheckIn(CheckIn { ticket, nonce: "x".into(), at: None, force: false }).into()
             }
             9 => {
                 let reservation = *self.chance.one(&known.paid)?;
                 let seats = vec![seat("C2", None)];
-                Command::ChangeSeats(ChangeSeats { reservation, seats, by_staff: true })
+                ShowCommand::ChangeSeats(ChangeSeats { reservation, seats, by_staff: true }).into()
             }
             _ => reserve(self, SeatSelection::Seats(vec![seat("B1", None), seat("B3", None)])),
         })

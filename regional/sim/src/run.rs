@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use domain::refund_steps::Refunded;
-use domain::{PaymentStatus, ReservationStatus};
+use domain::work::{Job, Refunded};
+use domain::{Aggregate, Created, PaymentStatus, ReservationStatus};
 use history::{History, ModelPayment, ModelReservation};
 use raft::state::Command;
 use replication::{Limits, Rule};
@@ -18,7 +18,7 @@ use crate::process::Process;
 use crate::provider::Provider;
 use crate::random::Random;
 use crate::registry::RegistryNode;
-use crate::setup::{self, Emphasis, Setup};
+use crate::setup::{self, Emphasis, Opening, Setup};
 use crate::tills::{self, TillEvent, Tills};
 use crate::trace::Trace;
 use crate::truth::Truth;
@@ -71,6 +71,25 @@ pub fn run_with(seed: u64, without: Option<Rule>, emphasis: Option<Emphasis>, in
     }
 }
 
+/// The shows of a run without tills and companies, and all its journals.
+fn plain_journals(
+    seed: u64,
+    setup: &Setup,
+    regions: &[RegionName],
+    chance: &mut Random,
+) -> (Vec<Created>, Vec<Opening>) {
+    let homes = (0..setup.shows).zip(regions.iter().cycle());
+    let mut shows: Vec<_> = homes.map(|(no, home)| setup::facts(no, home, chance)).collect();
+    let mut records = None;
+    if setup.emphasis == Emphasis::WaitingLists {
+        shows.iter_mut().for_each(crate::waiting::make_scarce);
+    } else if crate::records::has_records(seed) {
+        records = shows.pop().as_ref().map(crate::records::opening);
+    }
+    let openings = shows.iter().map(Opening::created).chain(records).collect();
+    (shows, openings)
+}
+
 impl World {
     pub(crate) fn new(
         seed: u64,
@@ -85,23 +104,12 @@ impl World {
             setup = day.setup(setup);
         }
         let regions: Vec<RegionName> = setup::names(setup.regions);
-        let homes = |no: u8| regions[usize::from(no) % regions.len()].clone();
-        let mut facts: Vec<_> = if let Some(day) = &day {
-            year::journals(&regions, day.is_upgrade, &mut chance)
-        } else if setup.has_tills() {
-            tills::journals(&regions, &mut chance)
-        } else {
-            (0..setup.shows).map(|no| setup::facts(no, &homes(no), &mut chance)).collect()
+        let (facts, openings) = match &day {
+            Some(day) => year::journals(&regions, day, &mut chance),
+            None if setup.has_tills() => tills::journals(&regions, &mut chance),
+            None => plain_journals(seed, &setup, &regions, &mut chance),
         };
-        if setup.emphasis == Emphasis::WaitingLists {
-            facts.iter_mut().for_each(crate::waiting::make_scarce);
-        } else if let Some(last) = facts
-            .last_mut()
-            .filter(|_| day.is_none() && !setup.has_tills() && crate::records::has_records(seed))
-        {
-            last.show = last.cinema.journal();
-        }
-        let names = Names { shows: facts.iter().map(|facts| facts.show).collect(), regions: regions.clone() };
+        let names = Names { journals: openings.iter().map(|opening| opening.journal).collect(), regions };
         let limits = if setup.small_messages {
             Limits { message: 1, kept: 2_000, under_way: 3 }
         } else {
@@ -129,6 +137,7 @@ impl World {
             storm: false,
             faults: Vec::new(),
             names,
+            openings,
             facts,
             registry: RegistryNode::new(),
             databases: (0..setup.regions).map(|_| Database::new()).collect(),
@@ -139,7 +148,8 @@ impl World {
             provider: Provider::default(),
             truths: (0..shows).map(|_| Truth::default()).collect(),
             reported_stores: Vec::new(),
-            tills: Tills::new(seed),
+            tills: Tills::new(seed, setup.emphasis),
+            gift_orders: Default::default(),
             history: Vec::new(),
             keys: BTreeMap::new(),
             counts: Counts::default(),
@@ -178,14 +188,15 @@ impl World {
             self.open_session(run_id);
         }
         for no in 0..self.setup.shows {
-            let facts = &self.facts[usize::from(no)];
+            let opening = &self.openings[usize::from(no)];
             let mut replicas = self.names.regions.clone();
             let all = self.setup.emphasis == Emphasis::LateAppend;
             if !all && (replicas.len() > 4 || (replicas.len() > 3 && self.chance.chance(500))) {
                 replicas.rotate_left(usize::from(no));
                 replicas.truncate(3);
             }
-            let command = Command::CreateShow { id: facts.show, home: facts.home.clone(), replicas };
+            let command =
+                Command::CreateJournal { id: opening.journal, home: opening.home.clone(), replicas };
             self.command(&command);
         }
         for no in 0..self.setup.clients {
@@ -218,40 +229,50 @@ impl World {
     /// Whether a payment that its customer left at the bank may still be open. Its deadline is the end of the hold,
     /// which a new leader can extend beyond [`HEALED_WITHIN`].
     fn waits_for_a_bank(&self) -> bool {
-        use domain::steps::{ChargeStatus, payment_deadline};
+        use domain::work::{ChargeStatus, payment_deadline};
         /// The skew of clocks, a round of the reconciler, and the calls that cancel the payment.
         const CANCELED_WITHIN_MS: i64 = 10_000;
         let overdue_before = crate::process::wall(self.now, -CANCELED_WITHIN_MS);
-        self.truths.iter().filter_map(Truth::show).any(|show| {
-            show.payments.values().any(|payment| {
+        self.truths.iter().filter_map(Truth::sales).any(|sales| {
+            sales.payments.values().any(|payment| {
                 let status = self.provider.charges.get(&payment.id).map(|charge| charge.status);
                 matches!(status, Some(ChargeStatus::Pending | ChargeStatus::Canceled))
-                    && payment_deadline(show, &payment) > overdue_before
+                    && payment_deadline(sales, &payment) > overdue_before
             })
         })
     }
 
     /// A call, payment, refund or replica that is not settled yet.
     fn unsettled(&self) -> Option<String> {
-        if !self.calls.is_empty() {
+        if !self.calls.is_empty() || !self.forwarded.is_empty() {
             return Some("calls are open".to_owned());
         }
-        for show in self.truths.iter().filter_map(Truth::show) {
-            let mut open = show.payments.values().filter(|payment| payment.status == PaymentStatus::Pending);
+        for sales in self.truths.iter().filter_map(Truth::sales) {
+            let mut open = sales.payments.values().filter(|payment| payment.status == PaymentStatus::Pending);
             if let Some(payment) = open.next() {
                 return Some(format!("{} has no outcome", payment.id));
             }
-            if let Some(refund) = show.refunds.values().find(|refund| refund.is_open()) {
+            if let Some(refund) = sales.refunds.values().find(|refund| refund.is_open()) {
                 return Some(format!("{} has no outcome", refund.id));
             }
-            if let Some((id, _)) = show.redemptions.iter().find(|(_, found)| found.due_at().is_some()) {
-                return Some(format!("{id} has no outcome"));
-            }
+
             let mut held =
-                show.reservations.values().filter(|held| held.status == ReservationStatus::Reserved);
-            if let Some(held) = held.find(|held| show.paid_minor(held) > 0 && !held.pays_at_counter) {
+                sales.reservations.values().filter(|held| held.status == ReservationStatus::Reserved);
+            if let Some(held) = held.find(|held| sales.paid_minor(held) > 0 && !held.pays_at_counter) {
                 return Some(format!("{} is partly paid", held.id));
             }
+        }
+        let mut redemptions = self.truths.iter().filter_map(Truth::show).flat_map(|show| &show.redemptions);
+        if let Some((id, _)) = redemptions.find(|(_, found)| found.due_at().is_some()) {
+            return Some(format!("{id} has no outcome"));
+        }
+        if let Some(why) = self.gift_orders.unsettled() {
+            return Some(why);
+        }
+        let mut pending =
+            self.truths.iter().filter_map(|truth| truth.state.as_deref()).flat_map(Aggregate::pending);
+        if let Some((_, job)) = pending.find(|(_, job)| *job != Job::ExpireHolds) {
+            return Some(format!("{job:?} is pending"));
         }
         if let Some(id) = self.unsettled_basket() {
             return Some(format!("{id} is not finished, or its cashier has no answer"));
@@ -260,9 +281,8 @@ impl World {
             return Some(format!("the dispute of {id} is not settled"));
         }
         for (id, charge) in &self.provider.charges {
-            let captured = charge.status == domain::steps::ChargeStatus::Succeeded;
-            let known = self.names.show(id.show()).and_then(|no| self.truths[usize::from(no)].show());
-            let payment = known.and_then(|show| show.payments.get(id));
+            let captured = charge.status == domain::work::ChargeStatus::Succeeded;
+            let payment = self.acknowledged_payment(*id);
             if captured && payment.is_none_or(|payment| payment.status == PaymentStatus::Failed) {
                 return Some(format!("{id} was captured, but its show has not recorded it"));
             }
@@ -272,7 +292,7 @@ impl World {
 
     /// A replica of the show that must recover, or does not know all acknowledged entries.
     fn behind(&self, show: u8) -> Option<String> {
-        let record = self.registry.state.show(self.names.shows[usize::from(show)])?;
+        let record = self.registry.state.journal(self.names.journals[usize::from(show)])?;
         let acknowledged = self.truths[usize::from(show)].entries.len() as u64;
         self.names.regions_of(&record.replicas).into_iter().find_map(|region| {
             let replica = self.databases[usize::from(region)].content.replicas.get(&show);
@@ -308,6 +328,7 @@ impl World {
         self.check_stores();
         if self.setup.has_tills() {
             self.check_tills();
+            self.gift_orders.count(&mut self.counts);
         }
         let history = self.recorded();
         self.count_offers(&history);
@@ -327,7 +348,7 @@ impl World {
         for (region, database) in self.databases.iter().enumerate() {
             let region = self.names.regions[region].to_string();
             for (no, replica) in &database.content.replicas {
-                let show = self.names.shows[usize::from(*no)];
+                let show = self.names.journals[usize::from(*no)];
                 if replica.head.incarnation != self.incarnation_of(&region) {
                     continue;
                 }
@@ -346,13 +367,13 @@ impl World {
                 history.journals.push(history::Journal { region: region.clone(), show, committed, entries });
             }
             for (no, model) in &database.content.models {
-                history.models.push(recorded_model(&region, self.names.shows[usize::from(*no)], model));
+                history.models.push(recorded_model(&region, self.names.journals[usize::from(*no)], model));
             }
         }
         let charges = self.provider.charges.iter().map(|(id, charge)| history::Charge {
             id: *id,
             amount: charge.amount,
-            captured: charge.status == domain::steps::ChargeStatus::Succeeded,
+            captured: charge.status == domain::work::ChargeStatus::Succeeded,
         });
         let done = self.provider.refunds.iter().filter(|refund| refund.status == Refunded::Done);
         let refunds = done.map(|refund| history::ProviderRefund {
@@ -370,9 +391,9 @@ impl World {
     }
 }
 
-fn recorded_model(region: &str, show: types::ShowId, model: &Model) -> history::Model {
+fn recorded_model(region: &str, show: types::JournalId, model: &Model) -> history::Model {
     let (mut reservations, mut payments) = (BTreeMap::new(), BTreeMap::new());
-    if let Some(state) = model.state.as_ref().and_then(|state| state.as_show()) {
+    if let Some(state) = model.state.as_ref().and_then(|state| state.sales()) {
         for reservation in state.reservations.values() {
             let seats = reservation.seats.iter().map(|line| line.seat);
             reservations.insert(reservation.id, ModelReservation::new(reservation.status, seats));

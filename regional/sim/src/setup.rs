@@ -1,9 +1,9 @@
 //! The parameters of one seed: the size of the platform, the quality of the network, and the kinds of faults.
 //! Each seed has a few kinds of faults only, so that they reach states that all kinds together would prevent.
 
-use domain::{Created, MenuItem, PlanRow, PlanSeat, PriceLine, RefundTier, Rules, SeatType, Terms};
+use domain::{Created, Event, MenuItem, PlanRow, PlanSeat, PriceLine, RefundTier, Rules, SeatType, Terms};
 use jiff::{SignedDuration, Timestamp};
-use types::{CinemaId, HallId, Money, MovieId, RegionName, ShowId};
+use types::{CinemaId, HallId, JournalId, Money, MovieId, RegionName, ShowId};
 use uuid::Uuid;
 
 use crate::event::Ms;
@@ -45,6 +45,20 @@ pub struct Setup {
     pub upgraded_at: Ms,
 }
 
+/// A journal, and what its first leader writes.
+pub struct Opening {
+    pub journal: JournalId,
+    pub home: RegionName,
+    pub events: Vec<Event>,
+}
+
+impl Opening {
+    pub fn created(facts: &Created) -> Self {
+        let events = vec![Event::Created(Box::new(facts.clone()))];
+        Self { journal: facts.show.into(), home: facts.home.clone(), events }
+    }
+}
+
 /// The beginning of virtual time.
 pub fn epoch() -> Timestamp {
     Timestamp::from_second(1_830_000_000).unwrap_or_default()
@@ -81,6 +95,8 @@ pub enum Emphasis {
     TimeoutsCancel,
     /// Any kinds, while tills sell baskets. Used only on request.
     Tills,
+    /// The same, and customers buy gift cards online.
+    GiftOrders,
     /// Any kinds, while customers wait for sold-out shows. Used only on request.
     WaitingLists,
 }
@@ -88,7 +104,9 @@ pub enum Emphasis {
 impl Emphasis {
     fn kinds(self, chance: &mut Random) -> u64 {
         let of: &[u64] = match self {
-            Self::Anything | Self::Tills | Self::WaitingLists => return chance.below(1 << 15),
+            Self::Anything | Self::Tills | Self::GiftOrders | Self::WaitingLists => {
+                return chance.below(1 << 15);
+            }
             Self::ReplicaSets => &[0, 1, 2, 3, 5, 11, 13, 13, 13],
             Self::RapidChanges => return 1 << 11 | 1 << 13,
             Self::UncommittedTails => &[0, 1, 2, 4, 5, 11, 14],
@@ -156,7 +174,7 @@ impl Setup {
             Emphasis::LateAppend => (5, 6, (10, 60)),
             Emphasis::Timeouts | Emphasis::TimeoutsCancel => return self.timeouts(),
             Emphasis::WaitingLists => return Self { shows: 1, clients: 8, chaos: 35_000, ..self },
-            Emphasis::Tills => {
+            Emphasis::Tills | Emphasis::GiftOrders => {
                 let (shows, page) = (crate::tills::JOURNALS, usize::MAX);
                 return Self {
                     regions: 3,
@@ -212,7 +230,7 @@ impl Setup {
     }
 
     pub fn has_tills(&self) -> bool {
-        self.emphasis == Emphasis::Tills
+        matches!(self.emphasis, Emphasis::Tills | Emphasis::GiftOrders)
     }
 
     /// Whether an attempt to lead ends with the request that started it.

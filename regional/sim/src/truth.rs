@@ -4,8 +4,9 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use domain::{JournalState, Show};
+use domain::{JournalState, Payment, Sales, Show};
 use replication::{Ballot, Entry, Mark};
+use types::{JournalId, PaymentId};
 
 use crate::event::{Ms, ProcessPlace};
 use crate::fold::fold_in;
@@ -30,6 +31,10 @@ pub struct Truth {
 impl Truth {
     pub fn show(&self) -> Option<&Show> {
         self.state.as_ref()?.as_show()
+    }
+
+    pub fn sales(&self) -> Option<&Sales> {
+        self.state.as_ref()?.sales()
     }
 
     /// Folds a log. Continues from the acknowledged state if the log contains all acknowledged entries.
@@ -61,6 +66,16 @@ fn at<T>(list: &[T], seq: u64) -> Option<&T> {
 }
 
 impl World {
+    /// The acknowledged state of a journal.
+    pub fn acknowledged(&self, id: JournalId) -> Option<&JournalState> {
+        self.truths[usize::from(self.names.journal(id)?)].state.as_deref()
+    }
+
+    /// A payment as its journal has acknowledged it.
+    pub fn acknowledged_payment(&self, id: PaymentId) -> Option<&Payment> {
+        Some(self.acknowledged(id.journal())?.sales()?.payments.get(&id)?.value())
+    }
+
     /// A leader chose this log. It must contain everything that was committed under lower ballots (S2), and
     /// no ballot may lead twice (S3).
     pub fn chose(&mut self, show: u8, ballot: Ballot, log: &[Entry<Sim>]) {
@@ -99,6 +114,9 @@ impl World {
         }
         for entry in log.iter().skip(truth.entries.len()) {
             for group in entry.payload.groups() {
+                if let Err(why) = group.events.iter().try_for_each(|event| self.gift_orders.observe(event)) {
+                    wrong.get_or_insert(("S5", why));
+                }
                 if let Some(key) = group.key
                     && let Some(before) = truth.keys.insert(key.id, entry.seq)
                 {

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use raft::state::{Change, RegionState, SessionRecord, ShowRecord};
+use raft::state::{Change, JournalRecord, RegionState, SessionRecord};
 
 #[derive(Clone, Debug, Default)]
 pub struct View {
-    pub shows: BTreeMap<u8, ShowRecord>,
+    pub shows: BTreeMap<u8, JournalRecord>,
     pub states: BTreeMap<u8, RegionState>,
     pub incarnations: BTreeMap<u8, u64>,
     pub sessions: BTreeMap<u64, SessionRecord>,
@@ -32,8 +32,8 @@ impl View {
                 Change::SessionClosed(no) => {
                     self.sessions.remove(no);
                 }
-                Change::Show(show) => {
-                    if let Some(no) = names.show(show.id) {
+                Change::Journal(show) => {
+                    if let Some(no) = names.journal(show.id) {
                         self.learn(no, show);
                     }
                 }
@@ -43,7 +43,7 @@ impl View {
     }
 
     /// Adds a record from another source, unless the known one is newer.
-    pub fn learn(&mut self, no: u8, show: &ShowRecord) {
+    pub fn learn(&mut self, no: u8, show: &JournalRecord) {
         let known = self.shows.get(&no).map_or(0, |known| known.epoch);
         if show.epoch >= known {
             self.shows.insert(no, show.clone());
@@ -51,11 +51,11 @@ impl View {
     }
 }
 
-/// Regions and shows by the numbers that the simulation uses for them.
+/// Regions and journals by the numbers that the simulation uses for them.
 #[derive(Clone, Debug, Default)]
 pub struct Names {
     pub regions: Vec<types::RegionName>,
-    pub shows: Vec<types::ShowId>,
+    pub journals: Vec<types::JournalId>,
 }
 
 impl Names {
@@ -63,8 +63,8 @@ impl Names {
         self.regions.iter().position(|known| known == name).and_then(|no| u8::try_from(no).ok())
     }
 
-    pub fn show(&self, id: types::ShowId) -> Option<u8> {
-        self.shows.iter().position(|known| *known == id).and_then(|no| u8::try_from(no).ok())
+    pub fn journal(&self, id: types::JournalId) -> Option<u8> {
+        self.journals.iter().position(|known| *known == id).and_then(|no| u8::try_from(no).ok())
     }
 
     pub fn regions_of(&self, names: &[types::RegionName]) -> std::collections::BTreeSet<u8> {

@@ -1,7 +1,7 @@
 //! Sold-out shows with waiting lists. The ledger checks their journals: no seat is offered twice, and nobody is skipped.
 
 use domain::waiting::{Application, WaitingCommand, WaitingEvent, Wish};
-use domain::{Command, Created, Event};
+use domain::{Command, Created, Event, ShowCommand};
 use types::UserId;
 
 use crate::client::Client;
@@ -40,14 +40,15 @@ pub fn make_scarce(facts: &mut Created) {
 
 impl World {
     pub fn choose_waiting(&mut self, customer: UserId) -> Command {
-        Command::Waiting(match self.chance.below(26) {
+        ShowCommand::Waiting(match self.chance.below(26) {
             0 => WaitingCommand::Pause(self.chance.chance(200)),
             1 => WaitingCommand::Leave(customer),
             // Always the same seat, because one chosen at random is rarely blocked.
-            2..=4 => return Command::Block { seats: vec!["B4".into()], reason: "press".into() },
-            5..=6 => return Command::Unblock { seats: vec!["B4".into()] },
+            2..=4 => return ShowCommand::Block { seats: vec!["B4".into()], reason: "press".into() }.into(),
+            5..=6 => return ShowCommand::Unblock { seats: vec!["B4".into()] }.into(),
             7 if self.chance.chance(200) => {
-                return Command::LinkAccounts { account: customer, others: vec![Client::new(0).user] };
+                return ShowCommand::LinkAccounts { account: customer, others: vec![Client::new(0).user] }
+                    .into();
             }
             _ => {
                 let seats = u8::try_from(self.chance.between(1, 3)).unwrap_or(1);
@@ -61,12 +62,14 @@ impl World {
                 })
             }
         })
+        .into()
     }
 
     /// Counts the circumstances of committed offers.
     pub fn count_offers(&mut self, history: &history::History) {
         for show in self.truths.iter().filter_map(crate::truth::Truth::show) {
-            let Some(journal) = history.journals.iter().find(|journal| journal.show == show.id()) else {
+            let Some(journal) = history.journals.iter().find(|journal| journal.show == show.sales.id())
+            else {
                 continue;
             };
             let is_offer = |id| show.waiting.offered(id).is_some();
@@ -96,7 +99,11 @@ impl World {
                                 if joined_in.get(customer) != Some(&entry.ballot.epoch) {
                                     self.counts.add("offer: in a later epoch than its entry");
                                 }
-                                if show.reservations.get(reservation).is_some_and(|offer| offer.has_tickets())
+                                if show
+                                    .sales
+                                    .reservations
+                                    .get(reservation)
+                                    .is_some_and(|offer| offer.has_tickets())
                                 {
                                     self.counts.add("offer: paid");
                                 }

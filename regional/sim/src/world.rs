@@ -10,7 +10,7 @@ use domain::Created;
 use domain::versions::ORDERS;
 use history::Operation;
 use replication::Limits;
-use types::ShowId;
+use types::JournalId;
 use types::version::NEWEST;
 
 use crate::client::Client;
@@ -25,7 +25,7 @@ use crate::process::Process;
 use crate::provider::Provider;
 use crate::random::Random;
 use crate::registry::RegistryNode;
-use crate::setup::Setup;
+use crate::setup::{Opening, Setup};
 use crate::trace::Trace;
 use crate::truth::Truth;
 use crate::view::{Names, View};
@@ -56,6 +56,8 @@ pub struct World {
     pub storm: bool,
     pub faults: Vec<Fault>,
     pub names: Names,
+    pub openings: Vec<Opening>,
+    /// Those of the shows, which are the first journals.
     pub facts: Vec<Created>,
     pub registry: RegistryNode,
     pub databases: Vec<Database>,
@@ -69,6 +71,7 @@ pub struct World {
     pub truths: Vec<Truth>,
     pub reported_stores: Vec<crate::records::Reported>,
     pub tills: crate::tills::Tills,
+    pub gift_orders: crate::gift_orders::Observer,
     pub history: Vec<Operation>,
     /// Every key that was ever used, by its text.
     pub keys: BTreeMap<String, [u8; 16]>,
@@ -97,8 +100,12 @@ impl World {
         self.next_id
     }
 
+    pub fn chance32(&mut self) -> u32 {
+        u32::try_from(self.chance.below(1 << 32)).unwrap_or(0)
+    }
+
     /// The platform version under which the leader of a journal decides.
-    pub fn version(&self, journal: ShowId) -> u32 {
+    pub fn version(&self, journal: JournalId) -> u32 {
         let is_upgraded = self.day.is_some() && company_of(journal) != UPGRADING;
         if is_upgraded || self.now >= self.setup.upgraded_at { NEWEST } else { ORDERS }
     }
@@ -170,13 +177,12 @@ impl World {
             Event::RegistryTick => self.registry_tick(),
             Event::ToGateway(call, attempt) => self.gateway_receives(call, attempt),
             Event::Again(call) => self.attempt(call),
-            Event::ToProvider(job, run_id, provider_call) => {
-                self.provider_receives(job, run_id, provider_call)
-            }
+            Event::ToProvider(number, run_id, step) => self.provider_receives(number, run_id, *step),
             Event::Late(payment) => self.comes_true(payment),
             Event::RefundEnds(refund) => self.refund_ends(refund),
             Event::BankDecides(payment) => self.bank_decides(payment),
-            Event::ForwardTimesOut(id) => self.forward_times_out(id),
+            Event::ForwardArrives(id) => self.forward_arrives(id),
+            Event::ForwardTimesOut(id) => drop(self.forwarded.remove(&id)),
             Event::Till(event) => self.till_event(event),
             Event::Client(client) => self.client_acts(client),
             Event::CallLost(call) => self.call_lost(call),

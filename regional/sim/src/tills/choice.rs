@@ -1,36 +1,36 @@
 //! What cashiers put into baskets, and what other staff do meanwhile.
 
-use domain::baskets::{
-    BasketCommand, Draft, DraftPart, Failure, Goods, Offer, SeatWish, appraise, assign_vouchers, plan, unsold,
-};
-use domain::book::{BookCommand, CodeDigest, GiftCode};
+use domain::baskets::{Draft, DraftPart, Failure, Offer, PartGoods, SeatWish, assign_vouchers, plan};
+use domain::gift_book::{BookCommand, CodeDigest, GiftCode};
+use domain::legacy::day_of;
 use domain::{
-    Cancel, CancelItems, Command, Created, GroupScan, Key, ManualRefund, NamedLines, NewRefund, OrderedItem,
-    Party, Refusal, ReservationStatus, ScanPurpose, Show,
+    Cancel, CancelItems, Command, Created, Day, DayCommand, Goods, GroupScan, JournalState, Key,
+    ManualRefund, NamedLines, NewRefund, OrderedItem, Party, Refusal, ReservationStatus, SalesCommand,
+    ScanPurpose, ShowCommand,
 };
 use types::{BasketId, GiftCodeId, RefundId, ReservationId, UserId};
 
-use super::{BOOK, CASHIER, DAY};
+use super::{BOOK, CASHIER, DAY, business_day};
 use crate::process::wall;
 use crate::world::World;
 
 impl World {
     /// Quotes a random basket from the acknowledged states.
-    pub(super) fn choose_basket(&mut self, id: BasketId) -> Option<BasketCommand> {
+    pub(super) fn choose_basket(&mut self, id: BasketId) -> Option<DayCommand> {
         let (now, terms) = (wall(self.now, 0), self.facts[0].terms.clone());
-        let menu = unsold(Created { terms: terms.clone(), ..self.facts[usize::from(DAY)].clone() });
+        let menu = day_of(Created { terms: terms.clone(), ..business_day(&self.facts[0]) });
         let mut codes = self.gift_codes()?;
         codes.retain(|code| code.is_usable(now) && self.chance.chance(200));
         let goods = self.choose_goods()?;
         let parts = match self.appraise_all(&menu, goods, &codes) {
             Ok(parts) => parts,
             Err(refusal) => {
-                return Some(BasketCommand::Refuse { basket: id, failure: Failure::of(refusal, id.show()) });
+                return Some(DayCommand::Refuse { basket: id, failure: Failure::of(refusal, id.journal()) });
             }
         };
         let mut cards = Vec::new();
         if parts.is_empty() || self.chance.chance(300) {
-            let card = GiftCodeId::new(self.names.shows[usize::from(BOOK)], now, self.chance32());
+            let card = GiftCodeId::new(self.facts[0].cinema.book(), now, self.chance32());
             cards.push((
                 card,
                 CodeDigest(u128::from(self.id()).to_be_bytes()),
@@ -48,7 +48,7 @@ impl World {
             cash: 100_000,
         };
         let (currency, coin) =
-            (menu.plan.facts.currency, terms.as_ref().and_then(|terms| terms.cash_rounding));
+            (menu.sales.heading.currency, terms.as_ref().and_then(|terms| terms.cash_rounding));
         let draft = Draft {
             id,
             request: Key { id: [0; 16], body: [0; 16] },
@@ -58,26 +58,26 @@ impl World {
             parts,
             cards,
         };
-        Some(BasketCommand::Begin { intent: plan(draft, &offer, self.chance32(), now), terms })
+        Some(DayCommand::Begin { intent: plan(draft, &offer, self.chance32(), now), terms })
     }
 
     fn gift_codes(&self) -> Option<Vec<GiftCode>> {
-        Some(self.truths[usize::from(BOOK)].show()?.book.as_ref()?.codes.values().copied().collect())
+        Some(self.truths[usize::from(BOOK)].state.as_ref()?.as_book()?.codes.values().copied().collect())
     }
 
-    fn choose_goods(&mut self) -> Option<Vec<(ReservationId, Goods)>> {
+    fn choose_goods(&mut self) -> Option<Vec<(ReservationId, PartGoods)>> {
         let new_id = |world: &mut Self, journal: usize| {
-            ReservationId::new(world.names.shows[journal], wall(world.now, 0), world.chance32())
+            ReservationId::new(world.names.journals[journal], wall(world.now, 0), world.chance32())
         };
         let mut goods = Vec::new();
         for show in 0..usize::from(BOOK) {
-            let orders = self.truths[show].show()?.reservations.values();
+            let orders = self.truths[show].sales()?.reservations.values();
             let unpaid: Vec<_> = orders
                 .filter(|order| order.status == ReservationStatus::Reserved && order.customer.is_some())
                 .map(|order| order.id)
                 .collect();
             if self.chance.chance(300) {
-                goods.extend(self.chance.one(&unpaid).map(|id| (*id, Goods::Reservation)));
+                goods.extend(self.chance.one(&unpaid).map(|id| (*id, PartGoods::Reservation)));
             }
             if self.chance.chance(500) {
                 let seat = self.chance.chance(200).then(|| self.last_row_seat());
@@ -86,7 +86,7 @@ impl World {
                     .chance(500)
                     .then(|| SeatWish { category: Some("child".into()), ..SeatWish::default() });
                 let seats = [SeatWish { seat, ..SeatWish::default() }].into_iter().chain(child).collect();
-                goods.push((new_id(self, show), Goods::Seats { reference: "B".into(), seats }));
+                goods.push((new_id(self, show), PartGoods::Seats { reference: "B".into(), seats }));
             }
         }
         if self.chance.chance(600) {
@@ -94,7 +94,7 @@ impl World {
                 .map(|code| OrderedItem { code: code.into(), quantity: 1 + self.chance32() % 2 });
             goods.push((
                 new_id(self, DAY.into()),
-                Goods::Items { reference: "B".into(), items: items.into() },
+                PartGoods::Items { reference: "B".into(), items: items.into() },
             ));
         }
         Some(goods)
@@ -102,14 +102,17 @@ impl World {
 
     fn appraise_all(
         &self,
-        menu: &Show,
-        goods: Vec<(ReservationId, Goods)>,
+        menu: &Day,
+        goods: Vec<(ReservationId, PartGoods)>,
         codes: &[GiftCode],
     ) -> Result<Vec<DraftPart>, Refusal> {
-        let appraised = |id: ReservationId, goods: &Goods, discounts: Vec<_>| {
-            let show = self.acknowledged(id.show()).filter(|show| show.id().is_show()).unwrap_or(menu);
-            appraise(show, id, goods, &discounts, Some(CASHIER), wall(self.now, 0))
-                .map(|(appraisal, _)| appraisal)
+        let appraised = |id: ReservationId, goods: &PartGoods, discounts: Vec<_>| {
+            let (by, now) = (Some(CASHIER), wall(self.now, 0));
+            let appraised = match self.acknowledged(id.journal()).and_then(JournalState::as_show) {
+                Some(show) => show.appraise(id, goods, &discounts, by, now),
+                None => menu.appraise(id, goods, &discounts, by, now),
+            };
+            appraised.map(|(appraisal, _)| appraisal)
         };
         let mut parts = Vec::new();
         for (reservation, goods) in goods {
@@ -131,58 +134,61 @@ impl World {
     pub fn choose_beside_tills(&mut self, client: u32, user: UserId) -> Option<(u8, &'static str, Command)> {
         if self.chance.chance(600) {
             let (show, what, command) = self.choose_purchase([0, 1, BOOK.into()], client, user)?;
-            return Some((self.names.show(show)?, what, command));
+            return Some((self.names.journal(show)?, what, command));
         }
         if self.chance.chance(30) {
             let codes = self.gift_codes()?;
             let id = self.chance.one(&codes)?.id;
             let command = *self.chance.one(&[BookCommand::Block { id }, BookCommand::Reverse { id }])?;
-            return Some((BOOK, "end a gift code", Command::Book(Box::new(command))));
+            return Some((BOOK, "end a gift code", command.into()));
         }
         let journal = *self.chance.one(&[0, 0, 1, 1, DAY])?;
         let state = self.truths[usize::from(journal)].state.clone()?;
-        Some((journal, "interfere", self.interference(state.as_show()?)?))
+        Some((journal, "interfere", self.interference(&state)?))
     }
 
-    fn interference(&mut self, show: &Show) -> Option<Command> {
+    fn interference(&mut self, state: &JournalState) -> Option<Command> {
+        let sales = state.sales()?;
         let wants_unpaid = self.chance.chance(400);
-        let orders: Vec<_> = show
+        let orders: Vec<_> = sales
             .reservations
             .values()
             .filter(|order| (order.status == ReservationStatus::Reserved) == wants_unpaid)
             .collect();
         let order = self.chance.one(&orders)?;
-        let (reservation, refund) = (order.id, RefundId::new(show.id(), wall(self.now, 0), self.chance32()));
-        let payments: Vec<_> = show.payments_of(order).map(|payment| payment.id).collect();
+        let (reservation, refund) = (order.id, RefundId::new(sales.id(), wall(self.now, 0), self.chance32()));
+        let payments: Vec<_> = sales.payments_of(order).map(|payment| payment.id).collect();
         let (payment, reason) = (self.chance.one(&payments).copied(), "a complaint".to_owned());
         Some(match self.chance.below(100) {
             0..15 => {
                 let amount = self.chance.chance(700).then_some(333);
-                Command::Refund(NewRefund {
+                SalesCommand::Refund(NewRefund {
                     id: refund,
                     payment: payment?,
                     amount,
                     reason,
                     lines: NamedLines::default(),
                 })
+                .into()
             }
-            _ if order.is_food() => {
+            _ if order.goods() != Goods::Tickets => {
                 let items =
                     vec![OrderedItem { code: (*self.chance.one(&["beer", "popcorn"])?).into(), quantity: 1 }];
-                Command::CancelItems(CancelItems { reservation, items, refund })
+                SalesCommand::CancelItems(CancelItems { reservation, items, refund }).into()
             }
-            15..18 if show.is_in_basket(order) => Command::CancelShow { reason },
-            18..25 => Command::Delay { minutes: *self.chance.one(&[0, 5, 20])? },
+            15..18 if sales.is_in_basket(order) => ShowCommand::CancelShow { reason }.into(),
+            18..25 => ShowCommand::Delay { minutes: *self.chance.one(&[0, 5, 20])? }.into(),
             25..50 if wants_unpaid => {
-                Command::KeepForCounter { reservation, by_staff: true, is_only_way: false }
+                ShowCommand::KeepForCounter { reservation, by_staff: true, is_only_way: false }.into()
             }
-            25..45 => Command::RefundManually(ManualRefund {
+            25..45 => SalesCommand::RefundManually(ManualRefund {
                 payment: payment?,
                 amount: None,
                 reason,
                 in_cash: self.chance.chance(500),
-            }),
-            45..65 => Command::ScanGroup(Box::new(GroupScan {
+            })
+            .into(),
+            45..65 => ShowCommand::ScanGroup(Box::new(GroupScan {
                 party: Party::Booking(reservation),
                 count: 2,
                 preferred: [].into(),
@@ -191,10 +197,12 @@ impl World {
                 force: false,
                 purpose: ScanPurpose::Entry,
                 reason,
-            })),
+            }))
+            .into(),
             _ => {
-                let seats = Some(vec![show.plan.place(order.seats.first()?.seat).name.to_owned()]);
-                Command::Cancel(Cancel { reservation, seats, by_staff: true, refund })
+                let seats =
+                    Some(vec![state.as_show()?.plan.place(order.seats.first()?.seat).name.to_owned()]);
+                ShowCommand::Cancel(Cancel { reservation, seats, by_staff: true, refund }).into()
             }
         })
     }

@@ -1,19 +1,21 @@
 //! The companies of the chain. Each has a home region, and on each day two shows and a book of gift cards.
 
-use domain::book::{BookEvent, CodeDigest, Issue, PaidWith, Worth};
+use domain::gift_book::{BookEvent, CodeDigest, Issue, PaidWith, Worth};
 use domain::vouchers::{Discount, DiscountType};
 use domain::{
     CategoryTerms, Created, Event, Fee, FeeBasis, Key, MenuItem, PlanRow, PlanSeat, PriceLine, RefundTier,
     Rules, SalesChannel, SeatType, Tax, Terms,
 };
 use jiff::SignedDuration;
-use types::{Currency, GiftCodeId, Money, RegionName, ShowId};
+use types::{Currency, GiftCodeId, JournalId, Money, RegionName};
 
+use super::DayPlan;
 use crate::random::Random;
-use crate::setup::{self, epoch};
+use crate::setup::{self, Opening, epoch};
 
 /// The first shows of all companies, their second shows, and their books.
 pub const JOURNALS: u8 = 9;
+const SHOWS: u8 = 6;
 /// On some days this company begins under platform version 2, whose terms have none of the later settings.
 pub const UPGRADING: usize = 1;
 
@@ -131,14 +133,25 @@ impl Company {
 }
 
 /// The index in [`COMPANIES`] of a show or a book. [`setup::facts`] begins ids with their number.
-pub fn company_of(journal: ShowId) -> usize {
+pub fn company_of(journal: JournalId) -> usize {
     usize::from(journal.0.as_bytes()[0] & 0x0f) % COMPANIES.len()
 }
 
-/// The facts of a day's journals.
-pub fn journals(regions: &[RegionName], is_upgrade: bool, chance: &mut Random) -> Vec<Created> {
+/// The shows of a day, and all its journals.
+pub(crate) fn journals(
+    regions: &[RegionName],
+    day: &DayPlan,
+    chance: &mut Random,
+) -> (Vec<Created>, Vec<Opening>) {
+    let shows = shows(regions, day.is_upgrade, chance);
+    let books = shows.iter().zip(&day.gift_cards).map(|(show, balances)| book_opening(show, balances));
+    let openings = shows.iter().map(Opening::created).chain(books).collect();
+    (shows, openings)
+}
+
+pub fn shows(regions: &[RegionName], is_upgrade: bool, chance: &mut Random) -> Vec<Created> {
     let mut all: Vec<Created> = Vec::new();
-    for no in 0..JOURNALS {
+    for no in 0..SHOWS {
         let index = usize::from(no) % COMPANIES.len();
         let (company, plain) = (&COMPANIES[index], setup::facts(no, &regions[index], chance));
         let cinema = all.get(index).map_or(plain.cinema, |first| first.cinema);
@@ -153,7 +166,6 @@ pub fn journals(regions: &[RegionName], is_upgrade: bool, chance: &mut Random) -
             PlanRow::new(name, (1..=12).map(|number| PlanSeat::new(number, SeatType::Standard)).collect())
         };
         all.push(Created {
-            show: if no < 6 { plain.show } else { cinema.book() },
             cinema,
             currency: company.currency(),
             starts_at: epoch() + SignedDuration::from_hours(hours),
@@ -173,8 +185,9 @@ pub fn journals(regions: &[RegionName], is_upgrade: bool, chance: &mut Random) -
     all
 }
 
-/// The first events of a book: gift cards with these balances, one that was just sold, a free one, and vouchers.
-pub fn book_opening(facts: &Created, balances: &[i64]) -> Vec<Event> {
+/// The book of a show's cinema: gift cards with these balances, one that was just sold, a free one, and vouchers.
+pub fn book_opening(facts: &Created, balances: &[i64]) -> Opening {
+    let book = facts.cinema.book();
     let card = |amount, paid_with| Worth::GiftCard { amount, paid_with };
     let voucher = |value, valid_until| Worth::Voucher {
         discount: Discount { kind: DiscountType::Percent, value },
@@ -192,7 +205,7 @@ pub fn book_opening(facts: &Created, balances: &[i64]) -> Vec<Event> {
     let carried_over = balances.iter().map(|amount| card(*amount, PaidWith::Invoice));
     let issued = carried_over.chain(new).zip(0_u8..).map(|(worth, no)| {
         BookEvent::Issued(Issue {
-            id: GiftCodeId::new(facts.show, epoch(), no.into()),
+            id: GiftCodeId::new(book, epoch(), no.into()),
             digest: CodeDigest([no; 16]),
             key: Key { id: [no; 16], body: [0; 16] },
             currency: facts.currency,
@@ -201,5 +214,6 @@ pub fn book_opening(facts: &Created, balances: &[i64]) -> Vec<Event> {
     });
     let opened =
         BookEvent::Opened { cinema: facts.cinema, home: facts.home.clone(), currency: facts.currency };
-    std::iter::once(opened).chain(issued).map(|event| Event::Book(Box::new(event))).collect()
+    let events = std::iter::once(opened).chain(issued).map(|event| Event::Book(Box::new(event))).collect();
+    Opening { journal: book.into(), home: facts.home.clone(), events }
 }

@@ -1,11 +1,12 @@
 //! The purchases of the chain's customers. Corrections and failures are far more frequent than in a real cinema.
 
-use domain::book::{GiftCode, Worth};
+use domain::gift_book::{GiftCode, Worth};
 use domain::vouchers::VoucherCommand;
 use domain::{
-    ChangeSeats, Command, Method, OrderedItem, ReservationStatus, Reserve, SeatSelection, StartPayment,
+    ChangeSeats, Command, Method, OrderedItem, ReservationStatus, Reserve, SalesCommand, SeatSelection,
+    ShowCommand, StartPayment,
 };
-use types::{PaymentId, RedemptionId, ReservationId, ShowId, UserId};
+use types::{JournalId, PaymentId, RedemptionId, ReservationId, UserId};
 
 use crate::process::wall;
 use crate::world::World;
@@ -24,7 +25,7 @@ const TOKENS: [(u64, &str); 7] = [
 ];
 
 /// The show, a description, and the command.
-pub(super) type Choice = (ShowId, &'static str, Command);
+pub(super) type Choice = (JournalId, &'static str, Command);
 
 impl World {
     /// The next command of a client. `journals` are two shows and their book.
@@ -38,8 +39,9 @@ impl World {
         let shows = [states[0].as_show()?, states[1].as_show()?];
         let unpaid = shows.iter().find_map(|show| {
             let mut held =
-                show.of_customer(Some(user)).filter(|held| held.status == ReservationStatus::Reserved);
-            held.find(|held| show.payments_of(held).all(|payment| !payment.is_open())).map(|held| held.id)
+                show.sales.of_customer(Some(user)).filter(|held| held.status == ReservationStatus::Reserved);
+            held.find(|held| show.sales.payments_of(held).all(|payment| !payment.is_open()))
+                .map(|held| held.id)
         });
         if let Some(reservation) = unpaid
             && (client == CARD_TESTER || self.chance.chance(850))
@@ -47,13 +49,17 @@ impl World {
             if client != CARD_TESTER && self.chance.chance(100) {
                 let change =
                     ChangeSeats { reservation, seats: vec![(self.last_row_seat(), None)], by_staff: false };
-                return Some((reservation.show(), "change seats", Command::ChangeSeats(change)));
+                return Some((
+                    reservation.journal(),
+                    "change seats",
+                    ShowCommand::ChangeSeats(change).into(),
+                ));
             }
-            let book = self.truths[journals[2]].show()?.book.as_ref()?;
+            let book = self.truths[journals[2]].state.as_ref()?.as_book()?;
             let codes: Vec<GiftCode> = book.codes.values().copied().collect();
             return self.choose_payment(client, reservation, &codes);
         }
-        let (show, other) = (self.chance.one(&shows)?, self.chance.one(&shows)?.plan.facts.show);
+        let (show, other) = (self.chance.one(&shows)?, self.chance.one(&shows)?.sales.id());
         if client == CARD_TESTER || self.chance.chance(450) {
             let mut reserve = self.choose_seats(other, user);
             reserve.by_staff = client != CARD_TESTER && self.chance.chance(300);
@@ -62,7 +68,7 @@ impl World {
                     reserve.items.push(OrderedItem { code: code.into(), quantity: 1 + self.chance32() % 3 });
                 }
             }
-            return Some((other, "reserve", Command::Reserve(reserve)));
+            return Some((other, "reserve", ShowCommand::Reserve(reserve).into()));
         }
         self.choose_correction(show, other, user)
     }
@@ -72,7 +78,7 @@ impl World {
         format!("H{}", self.chance.between(1, 12))
     }
 
-    pub(super) fn choose_seats(&mut self, show: ShowId, user: UserId) -> Reserve {
+    pub(super) fn choose_seats(&mut self, show: JournalId, user: UserId) -> Reserve {
         let count = 1 + self.chance32() as usize % 3;
         let category =
             self.chance.weighed(&[(72, "adult"), (20, "child"), (8, "complimentary")]).map(Into::into);
@@ -96,14 +102,14 @@ impl World {
         reservation: ReservationId,
         codes: &[GiftCode],
     ) -> Option<Choice> {
-        let (show, now, code) = (reservation.show(), wall(self.now, 0), self.chance.one(codes)?);
+        let (show, now, code) = (reservation.journal(), wall(self.now, 0), self.chance.one(codes)?);
         let card = self.chance.weighed(&TOKENS)?.to_owned();
         let (method, token, limit) = match (self.chance.below(100), code.worth) {
             _ if client == CARD_TESTER => (Method::Card, Some("declined".to_owned()), None),
             (0..90, Worth::Voucher { discount, .. }) if code.left > 0 => {
                 let id = RedemptionId::new(show, now, self.chance32());
                 let request = VoucherCommand::Request { id, reservation, voucher: code.id, discount };
-                return Some((show, "redeem a voucher", Command::Voucher(request)));
+                return Some((show, "redeem a voucher", ShowCommand::Voucher(request).into()));
             }
             (0..20, _) if code.left > 0 => (Method::GiftCard, Some(code.id.to_string()), Some(code.left)),
             (20..40, _) => (Method::Cash, None, None),
@@ -114,7 +120,7 @@ impl World {
         Some((
             show,
             "pay",
-            Command::StartPayment(StartPayment { id, reservation, method, token, limit, chance }),
+            SalesCommand::StartPayment(StartPayment { id, reservation, method, token, limit, chance }).into(),
         ))
     }
 }

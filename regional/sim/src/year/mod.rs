@@ -15,7 +15,7 @@ use history::History;
 use types::PaymentId;
 
 pub use self::companies::{COMPANIES, Company};
-pub(crate) use self::companies::{UPGRADING, book_opening, company_of, journals};
+pub(crate) use self::companies::{UPGRADING, book_opening, company_of, journals, shows};
 pub use self::statement::{Figure, Statement};
 use self::wind_up::WindUp;
 use crate::counts::Counts;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use domain::movements::{LineMovement, Movement};
 use domain::versions::MONEY;
-use domain::{CommandRecord, LineKind, Show};
+use domain::{CommandRecord, JournalState, LineKind};
 use ledger::Ledger;
 
 #[derive(Default)]
@@ -18,12 +18,12 @@ pub(super) struct Reports {
 }
 
 impl Reports {
-    /// Adds an entry. `show` is the state after it.
-    pub fn add(&mut self, show: &Show, records: &[CommandRecord]) -> Result<(), String> {
+    /// Adds an entry. `state` is the state after it.
+    pub fn add(&mut self, state: &JournalState, records: &[CommandRecord]) -> Result<(), String> {
         let known = (self.money.len(), self.lines.len());
-        self.money.extend(show.movements(self.seq));
-        self.lines.extend(show.line_movements(self.seq));
-        self.seq = show.seq;
+        self.money.extend(state.movements(self.seq));
+        self.lines.extend(lines(state, self.seq));
+        self.seq = state.seq();
         let money = self.money[known.0..].iter().map(|moved| moved.at);
         let mut times = money.chain(self.lines[known.1..].iter().map(|moved| moved.at));
         if let Some(at) = times.find(|at| records.iter().all(|record| record.at != *at)) {
@@ -33,29 +33,28 @@ impl Reports {
     }
 
     /// Checks that no later entry has changed a movement, and compares the state with the ledger.
-    pub fn compare(&self, show: &Show) -> Result<(), String> {
-        if !show.movements(0).eq(self.money.iter().cloned())
-            || !show.line_movements(0).eq(self.lines.iter().cloned())
-        {
+    pub fn compare(&self, state: &JournalState) -> Result<(), String> {
+        if state.movements(0) != self.money || lines(state, 0) != self.lines {
             return Err("an entry has changed the movements of an earlier one".into());
         }
-        no_faults(self.ledger.finish(show))
+        no_faults(self.ledger.finish(state))
     }
 
     /// Checks that the money adds up to zero for each means of payment and channel, and the sales on each line and tax.
-    pub fn check_zero(&self, show: &Show) -> Result<(), String> {
+    pub fn check_zero(&self, state: &JournalState) -> Result<(), String> {
         no_row_remains(self.money.iter().map(|moved| {
             (
                 format!("{:?} {:?}", moved.paid_with.unwrap_or(moved.method), moved.channel),
                 [moved.amount.amount],
             )
         }))?;
+        let Some(sales) = state.sales() else { return Ok(()) };
         // The credit notes from before platform version 3 need not mirror the sale, and keep their amounts.
-        let old = show.reservations.values().filter(|order| {
+        let old = sales.reservations.values().filter(|order| {
             order.terms().is_some_and(|terms| terms.version() < MONEY) && !self.ledger.has_credits(order.id)
         });
         let old: Vec<u32> =
-            old.flat_map(|order| show.receipts_of(&order)).map(|receipt| receipt.number).collect();
+            old.flat_map(|order| sales.receipts_of(&order)).map(|receipt| receipt.number).collect();
         no_row_remains(self.lines.iter().map(|line| {
             let LineMovement { receipt, channel, kind, code, tax_name, tax_ppm, .. } = line;
             if old.contains(receipt) {
@@ -66,6 +65,10 @@ impl Reports {
             (row, [line.quantity, line.gross, line.tax, line.taxable])
         }))
     }
+}
+
+fn lines(state: &JournalState, after: u64) -> Vec<LineMovement> {
+    state.sales().map_or_else(Vec::new, |sales| sales.line_movements(after).collect())
 }
 
 fn no_faults(faults: Vec<(ledger::Fault, String)>) -> Result<(), String> {

@@ -3,18 +3,18 @@
 
 use std::collections::BTreeMap;
 
-use domain::book::{PaidWith, Worth};
+use domain::gift_book::{PaidWith, Worth};
 use domain::movements::MovementKind;
 use domain::vouchers::RedemptionStatus;
-use domain::{Method, Show};
+use domain::{Aggregate, GiftBook, JournalState, Method, Show};
 use history::Journal;
-use types::ShowId;
+use types::JournalId;
 
 use super::reports::Reports;
 use super::{COMPANIES, Day, company_of};
 
 /// The shows and the book of one company.
-pub(super) type Journals = BTreeMap<ShowId, (Show, Reports)>;
+pub(super) type Journals = BTreeMap<JournalId, (JournalState, Reports)>;
 
 /// A sum in minor units, or a number of uses of vouchers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -78,7 +78,7 @@ impl Statement {
         *self.counterparts.entry(figure).or_default() += amount;
     }
 
-    fn add_journal(&mut self, show: &Show, reports: &Reports) {
+    fn add_journal(&mut self, state: &JournalState, reports: &Reports) {
         for movement in &reports.money {
             let (figure, sign) = match (movement.kind, movement.method) {
                 // The value counts when the card pays.
@@ -92,21 +92,32 @@ impl Statement {
             };
             self.book(figure, sign * movement.amount.amount);
         }
-        for payment in show.payments.values() {
-            self.book(Figure::Owed, payment.handed_back(payment.owed()));
-        }
         for line in &reports.lines {
             self.book(Figure::Revenue, line.gross);
             self.book(Figure::Tax, line.tax);
         }
+        if let Some(show) = state.as_show() {
+            self.add_show(show);
+        } else if let Some(book) = state.as_book() {
+            self.add_book(book);
+        }
+    }
+
+    fn add_show(&mut self, show: &Show) {
+        for payment in show.sales.payments.values() {
+            self.book(Figure::Owed, payment.handed_back(payment.owed()));
+        }
         for (id, redemption) in &show.redemptions {
             // Until the new reservation of an exchange has tickets, the use counts for the old one.
             let is_own =
-                redemption.taken_as == *id || show.reservations[&redemption.reservation].has_tickets();
+                redemption.taken_as == *id || show.sales.reservations[&redemption.reservation].has_tickets();
             let is_applied = matches!(redemption.status, RedemptionStatus::Applied { .. });
             self.book(Figure::VoucherUses, (is_own && is_applied).into());
         }
-        for code in show.book.iter().flat_map(|book| book.codes.values()) {
+    }
+
+    fn add_book(&mut self, book: &GiftBook) {
+        for code in book.codes.values() {
             match code.worth {
                 Worth::GiftCard { .. } if code.is_reversed => {}
                 Worth::GiftCard { amount, paid_with } => {
@@ -141,7 +152,7 @@ impl Day {
     pub(super) fn read(&self) -> Result<[Journals; 3], String> {
         let mut journals: Vec<&Journal> = self.history.journals.iter().collect();
         journals.sort_by_key(|journal| journal.committed);
-        let longest: BTreeMap<ShowId, &Journal> =
+        let longest: BTreeMap<JournalId, &Journal> =
             journals.into_iter().map(|journal| (journal.show, journal)).collect();
         let mut companies: [Journals; 3] = Default::default();
         for (id, journal) in longest {
@@ -153,17 +164,17 @@ impl Day {
     pub(super) fn statements(&self, companies: &[Journals; 3]) -> Result<[Statement; 3], String> {
         let mut statements: [Statement; 3] = Default::default();
         for (statement, journals) in statements.iter_mut().zip(companies) {
-            journals.values().for_each(|(show, reports)| statement.add_journal(show, reports));
+            journals.values().for_each(|(state, reports)| statement.add_journal(state, reports));
         }
         let provider = self.history.books.as_ref().ok_or("the provider's records are missing")?;
         for charge in provider.charges.iter().filter(|charge| charge.captured) {
-            statements[company_of(charge.id.show())].add_counterpart(Figure::Charged, charge.amount);
+            statements[company_of(charge.id.journal())].add_counterpart(Figure::Charged, charge.amount);
         }
         for refund in &provider.refunds {
-            statements[company_of(refund.charge.show())].add_counterpart(Figure::Refunded, refund.amount);
+            statements[company_of(refund.charge.journal())].add_counterpart(Figure::Refunded, refund.amount);
         }
         for (payment, amount) in &self.chargebacks {
-            statements[company_of(payment.show())].add_counterpart(Figure::ChargedBack, *amount);
+            statements[company_of(payment.journal())].add_counterpart(Figure::ChargedBack, *amount);
         }
         for (company, statement) in COMPANIES.iter().zip(&statements) {
             if let Some(difference) = statement.difference() {
@@ -174,15 +185,15 @@ impl Day {
     }
 }
 
-fn read(journal: &Journal) -> Result<(Show, Reports), String> {
+fn read(journal: &Journal) -> Result<(JournalState, Reports), String> {
     let (mut state, mut reports) = (None, Reports::default());
     for entry in journal.entries.iter().take_while(|entry| entry.seq <= journal.committed) {
-        state = Show::fold(state, entry.seq, &entry.groups)?;
-        if let Some(show) = &state {
-            reports.add(show, &entry.groups)?;
+        state = JournalState::fold(state, entry.seq, &entry.groups)?;
+        if let Some(state) = &state {
+            reports.add(state, &entry.groups)?;
         }
     }
-    let show = state.ok_or("the journal is empty")?;
-    reports.compare(&show)?;
-    Ok((show, reports))
+    let state = state.ok_or("the journal is empty")?;
+    reports.compare(&state)?;
+    Ok((state, reports))
 }

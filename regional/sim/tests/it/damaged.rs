@@ -3,7 +3,7 @@
 
 use domain::{Cancellation, CommandRecord, Event, SeatLine};
 use history::*;
-use types::{PaymentId, ReservationId, ShowId};
+use types::{JournalId, PaymentId, ReservationId};
 
 /// One way to damage a history. None if the history has nothing to damage in this way.
 type Damage = fn(&mut History) -> Option<()>;
@@ -133,7 +133,7 @@ fn one_journal(history: &mut History, act: fn(&mut Journal) -> Option<()>) -> Op
 }
 
 /// Appends a committed entry in all regions, under the ballot of the last entry.
-fn append(history: &mut History, show: ShowId, groups: Vec<CommandRecord>) -> Option<()> {
+fn append(history: &mut History, show: JournalId, groups: Vec<CommandRecord>) -> Option<()> {
     let at = (0..history.journals.len())
         .filter(|at| history.journals[*at].show == show)
         .max_by_key(|at| history.journals[*at].committed)?;
@@ -147,7 +147,7 @@ fn append(history: &mut History, show: ShowId, groups: Vec<CommandRecord>) -> Op
     Some(())
 }
 
-fn committed(history: &History) -> impl Iterator<Item = (ShowId, &Entry)> {
+fn committed(history: &History) -> impl Iterator<Item = (JournalId, &Entry)> {
     let journal = longest(history).map(|at| &history.journals[at]);
     journal.into_iter().flat_map(|j| {
         let upto = j.committed;
@@ -155,7 +155,7 @@ fn committed(history: &History) -> impl Iterator<Item = (ShowId, &Entry)> {
     })
 }
 
-fn find(history: &History, wanted: impl Fn(&Event) -> bool) -> Option<(ShowId, CommandRecord)> {
+fn find(history: &History, wanted: impl Fn(&Event) -> bool) -> Option<(JournalId, CommandRecord)> {
     committed(history).find_map(|(show, entry)| {
         let group = entry.groups.iter().find(|group| group.events.iter().any(&wanted))?;
         Some((show, group.clone()))
@@ -163,7 +163,7 @@ fn find(history: &History, wanted: impl Fn(&Event) -> bool) -> Option<(ShowId, C
 }
 
 /// A live reservation with seats, at the end of the journal.
-fn held(history: &History) -> Option<(ShowId, ReservationId, Vec<u32>)> {
+fn held(history: &History) -> Option<(JournalId, ReservationId, Vec<u32>)> {
     let mut ledger = ledger::Ledger::default();
     let mut of = None;
     for (show, entry) in committed(history) {

@@ -2,9 +2,11 @@
 
 mod baskets;
 mod damaged;
+mod gift_orders;
 mod holds;
 mod money;
 mod mutants;
+mod new_journal;
 mod waiting;
 mod year;
 

@@ -1,12 +1,12 @@
 //! Damages the money in sound journals, each in one way: the ledger must reject them, and for the right reason.
 #![allow(clippy::unwrap_used, reason = "a test may fail by panicking")]
 
-use domain::book::{BookEvent, CodeDigest, Issue, PaidWith, Worth};
+use domain::gift_book::{BookEvent, CodeDigest, Issue, PaidWith, Worth};
 use domain::testing::{Stage, facts, start, terms};
 use domain::vouchers::{Discount, DiscountType, Offered, VoucherEvent};
 use domain::{
-    CancelItems, Command, CommandRecord, Created, Credit, Event, Key, LineId, ManualRefund, Method,
-    NamedLines, NewRefund, OrderedItem, ReverseHandout, Terms,
+    CancelItems, CommandRecord, Created, Credit, Event, Key, LineId, ManualRefund, Method, NamedLines,
+    NewRefund, OrderedItem, ReverseHandout, SalesCommand, Terms,
 };
 use jiff::SignedDuration;
 use ledger::{Fault, Ledger};
@@ -26,17 +26,23 @@ fn evening() -> Records {
     stage.order_items(reservation, &[("popcorn", 2), ("cola", 1)]).unwrap();
     let payment = stage.start_payment(reservation, Method::Cash).unwrap();
     let (id, lines) = (stage.refund_id(), NamedLines { seats: vec!["A3".into()], items: Vec::new() });
-    stage.execute(Command::Refund(NewRefund { id, payment, amount: Some(1_000), reason: "x".into(), lines }));
+    stage.execute(SalesCommand::Refund(NewRefund {
+        id,
+        payment,
+        amount: Some(1_000),
+        reason: "x".into(),
+        lines,
+    }));
     let (items, refund) = (vec![OrderedItem { code: "cola".into(), quantity: 1 }], stage.refund_id());
-    stage.execute(Command::CancelItems(CancelItems { reservation, items, refund }));
+    stage.execute(SalesCommand::CancelItems(CancelItems { reservation, items, refund }));
     stage.cancel(reservation, Some(&["A4"]), false).unwrap();
-    stage.execute(Command::RefundManually(ManualRefund {
+    stage.execute(SalesCommand::RefundManually(ManualRefund {
         payment,
         amount: None,
         reason: "x".into(),
         in_cash: true,
     }));
-    stage.execute(Command::ReverseHandout(ReverseHandout { payment, by_manager: false }));
+    stage.execute(SalesCommand::ReverseHandout(ReverseHandout { payment, by_manager: false }));
     assert_eq!(ledger::check_stored(stage.journal.iter().map(|entry| domain::encode(entry))), []);
     stage.journal.concat()
 }
@@ -59,7 +65,7 @@ fn again(records: &mut Records, wanted: fn(&Event) -> bool) {
         if let Event::RefundStarted { refund, .. } | Event::MoneyReturned(domain::GivenBack { refund, .. }) =
             event
         {
-            *refund = RefundId::new(refund.show(), start(), 7);
+            *refund = RefundId::new(refund.journal(), start(), 7);
         }
     }
     records.insert(at + 1, copy);
@@ -169,7 +175,7 @@ const IN_BOOKS: &[(&str, &str, Damage)] = &[
     }),
     ("the sale of a used card is reversed", "SaleReversed", |r| {
         let BookEvent::SaleReversed { id: card, .. } = *in_book(r, 3) else { panic!("no reversal") };
-        let payment = types::PaymentId::new(card.show(), start(), 1);
+        let payment = types::PaymentId::new(card.journal(), start(), 1);
         r.insert(3, record(3, Event::Book(Box::new(BookEvent::Taken { payment, card, amount: 1 }))));
     }),
     ("a use is restored twice", "Restored", |r| r.insert(5, r[5].clone())),
@@ -223,7 +229,7 @@ fn the_use_of_a_voucher_in_an_exchange_ends_only_once() {
     let mut stage = Stage::new();
     let (paid, _) = stage.buy(UserId(Uuid::from_u128(1)), &["A3"]);
     let held = stage.reserve(UserId(Uuid::from_u128(2)), &["A4"]).unwrap();
-    let [old, id] = [1, 2].map(|no| RedemptionId::new(stage.show.id(), start(), no));
+    let [old, id] = [1, 2].map(|no| RedemptionId::new(stage.id(), start(), no));
     let discount = Discount { kind: DiscountType::Percent, value: 50 };
     let faults = |reservation: ReservationId, ends: &[VoucherEvent]| {
         let offered = Offered { redemption: old, taken_as: old, discount };

@@ -1,7 +1,7 @@
 //! The short form of `make year`.
 
 use domain::Event;
-use domain::book::BookEvent;
+use domain::gift_book::BookEvent;
 use simulation::year::{Day, EXPECTED, Faults, Year};
 
 fn simulate(seed: u64, days: u64, faults: Faults) -> (Year, Vec<Day>) {
