@@ -9,7 +9,7 @@ use super::{CancelCause, CodeEffect, Effect, Effects, Listener, OrderEffect, Pay
 use crate::baskets::BasketEvent;
 use crate::gift_book::BookEvent;
 use crate::waiting::WaitingEvent;
-use crate::{CommandRecord, Event, JournalState, Refund, Sales, WithId};
+use crate::{CommandRecord, Event, GiftBook, JournalState, Refund, Sales, WithId};
 
 /// The order that a refund of the record could end. Afterwards the state no longer tells, because an order that has ended can
 /// get further refunds.
@@ -30,14 +30,18 @@ pub(super) fn emit(
     live_before: Option<ReservationId>,
     listener: Listener<'_>,
 ) {
-    let (show, seq) = (state.as_show(), state.seq());
-    let out = Effects { state, show, seq, index, record, list: Vec::new(), is_transfer: false };
+    let (show, sales, book) = match state {
+        JournalState::Show(show) => (Some(&**show), Some(&show.sales), None),
+        JournalState::Day(day) => (None, Some(&day.sales), None),
+        JournalState::Book(book) => (None, None, Some(&**book)),
+        JournalState::Records(_) => return,
+    };
+    let out = Effects { state, show, seq: state.seq(), index, record, list: Vec::new(), is_transfer: false };
     let was_start = record.events.iter().find_map(|event| match event {
         Event::Rescheduled { was, .. } => *was,
         _ => None,
     });
-    let mut emitter =
-        Emitter { out, sales: state.sales(), position: 0, was_start, live_before, exchange: None };
+    let mut emitter = Emitter { out, sales, book, position: 0, was_start, live_before, exchange: None };
     for event in &record.events {
         emitter.event(event);
         if let Some(refund) = event.started_refund() {
@@ -54,6 +58,7 @@ pub(super) fn emit(
 struct Emitter<'a> {
     out: Effects<'a>,
     sales: Option<&'a Sales>,
+    book: Option<&'a GiftBook>,
     position: usize,
     /// The start before the record, if that reschedules the show.
     was_start: Option<Timestamp>,
@@ -221,7 +226,7 @@ impl<'a> Emitter<'a> {
                 return None;
             }
         };
-        self.push(Effect::GiftCode(self.out.state.as_book()?, id, effect))
+        self.push(Effect::GiftCode(self.book?, id, effect))
     }
 
     /// Skips the orders whose seats the record changes: they have an effect of their own.

@@ -22,7 +22,7 @@ pub(super) fn add(rows: &mut Rows, state: &JournalState, after: u64) {
         row.bytes(moved.number.to_be_bytes()).bytes(0_u32.to_be_bytes());
         row.bytes(name(moved.kind)).bytes(moved.amount.currency.as_str()).optional(moved.channel.map(name));
         row.bytes(name(moved.method)).optional(moved.paid_with.map(name));
-        row.optional(moved.payment.map(|id| id.own())).bytes(&moved.reference);
+        row.optional(moved.payment.map(|id| id.own())).bytes(&*moved.reference);
         row.optional(moved.cashier.map(|id| id.0)).bigint(moved.rounding).optional(moved.book.map(|id| id.0));
         row.nulls(COLUMNS_OF_LINES);
     }

@@ -79,7 +79,13 @@ impl Update {
         let mut rows = TABLES.map(|table| Rows::new(table, journal));
         let [orders, payments, refunds, tickets, moved, used, waiting] = &mut rows;
         movements::add(moved, state, if is_whole { 0 } else { before });
-        let show = state.as_show();
+        let has_new_facts = is_whole || span.touched.facts;
+        let (show, row) = match state {
+            JournalState::Show(show) => (Some(&**show), has_new_facts.then(|| show_row(show))),
+            JournalState::Day(day) => (None, has_new_facts.then(|| show_row(&legacy::day_as_show(day)))),
+            // Without a row in `shows`, a journal is in no list and is never archived.
+            JournalState::Book(_) | JournalState::Records(_) => (None, None),
+        };
         if let Some(sales) = state.sales() {
             let changed = touched.map_or_else(|| Changed::all(sales), |touched| Changed::of(sales, touched));
             for (order, is_new) in changed.orders {
@@ -98,10 +104,7 @@ impl Update {
         let counts = show.map(Show::counts).unwrap_or_default();
         let counts = counts.map(|count| i32::try_from(count).expect("a hall's seats"));
         let attend_at = state.pending().map(|(at, _)| at).min();
-        // Without a row in `shows`, a book is in no list and is never archived.
-        let day_row = || Some(show_row(&legacy::day_as_show(state.as_day()?)));
-        let show = if is_whole || span.touched.facts { show.map(show_row).or_else(day_row) } else { None };
-        Self { journal, before, span, since, is_whole, counts, attend_at, show, rows }
+        Self { journal, before, span, since, is_whole, counts, attend_at, show: row, rows }
     }
 
     /// The number of rows, with that of the position.
