@@ -10,9 +10,10 @@ use bytes::Bytes;
 use common::backoff::Backoff;
 use common::problem_codes::Catalogue;
 use common::rendezvous::{score, seed};
-use common::{FieldError, Problem, RegionName, ShowId};
+use common::{FieldError, JournalId, Problem, RegionName};
+use domain::baskets::Failure;
 use engine::forwarding::Handler;
-use engine::leaders::LeaderError;
+use engine::leaders::{Address, Handle, LeaderError};
 use futures::future::BoxFuture;
 use http::StatusCode;
 use serde::de::DeserializeOwned;
@@ -33,13 +34,15 @@ const BACKOFF: Backoff = Backoff::new(Duration::from_millis(150), Duration::from
 /// exchange its JSON.
 pub trait Call: Serialize + DeserializeOwned + Send + Sync {
     const NAME: &'static str;
+    /// The kind of journal that takes the call.
+    type Id: Copy + Into<JournalId> + DeserializeOwned + Send + Sync;
     type Reply: Serialize + DeserializeOwned + Send;
 
     /// Executes the call in this process.
     fn run(
         &self,
         app: &App,
-        journal: ShowId,
+        journal: Self::Id,
     ) -> impl Future<Output = Result<Self::Reply, LeaderError>> + Send;
 }
 
@@ -47,7 +50,7 @@ pub trait Call: Serialize + DeserializeOwned + Send + Sync {
 fn run<'a, C: Call>(
     call: &'a C,
     app: &'a App,
-    journal: ShowId,
+    journal: C::Id,
 ) -> BoxFuture<'a, Result<C::Reply, LeaderError>> {
     Box::pin(call.run(app, journal))
 }
@@ -66,43 +69,46 @@ pub struct Refused {
 }
 
 impl From<Problem> for Refused {
-    fn from(
-        Problem { status, code, detail, errors, members, retry_after_secs, is_interrupted }: Problem,
-    ) -> Self {
-        Self {
-            status: status.as_u16(),
-            code: code.into(),
-            detail,
-            errors,
-            members,
-            retry_after_secs,
-            is_interrupted,
-        }
+    fn from(problem: Problem) -> Self {
+        let Problem { status, code, detail, errors, members, retry_after_secs, is_interrupted } = problem;
+        let (status, code) = (status.as_u16(), code.into());
+        Self { status, code, detail, errors, members, retry_after_secs, is_interrupted }
     }
 }
 
 impl Refused {
     pub fn into_problem(self, codes: &Catalogue) -> Problem {
         let Self { status, code, detail, errors, members, retry_after_secs, is_interrupted } = self;
-        match (StatusCode::from_u16(status), codes.find(&code)) {
-            (Ok(status), Some(known)) => Problem {
-                status,
-                code: known.code,
-                detail,
-                errors,
-                members,
-                retry_after_secs,
-                is_interrupted,
-            },
+        match (StatusCode::from_u16(status), codes.find(&code).map(|known| known.code)) {
+            (Ok(status), Some(code)) => {
+                Problem { status, code, detail, errors, members, retry_after_secs, is_interrupted }
+            }
             _ => Problem::internal(format!("another process refused with the unknown code {code}")),
         }
     }
 }
 
+/// A code of a later release becomes `wrong-state`.
+pub fn problem(app: &App, Failure { status, code, detail, errors, members }: Failure) -> Problem {
+    let mut problem = Problem { errors, members, ..Problem::conflict("wrong-state", detail) };
+    if let Some((known, status)) = app.state::<Catalogue>().find(&code).zip(StatusCode::from_u16(status).ok())
+    {
+        (problem.code, problem.status) = (known.code, status);
+    }
+    problem
+}
+
+/// For a call that reads: the leader, once its state certainly has everything that was acknowledged.
+pub async fn current<I: Address>(app: &App, journal: I) -> Result<Handle<I::View>, LeaderError> {
+    let handle = app.engine.leaders.get(journal).await?;
+    handle.prove_current().await?;
+    Ok(handle)
+}
+
 #[derive(Serialize, Deserialize)]
-struct Envelope<T> {
+struct Envelope<T, I = JournalId> {
     name: String,
-    journal: ShowId,
+    journal: I,
     call: T,
 }
 
@@ -134,7 +140,7 @@ impl Handler for App {
 }
 
 async fn answer<C: Call>(app: &App, body: Value) -> Result<Bytes, Status> {
-    let Envelope::<C> { journal, call, .. } = decode(body)?;
+    let Envelope::<C, C::Id> { journal, call, .. } = decode(body)?;
     encode(&run(&call, app, journal).await)
 }
 
@@ -150,8 +156,8 @@ fn invalid(error: serde_json::Error) -> Status {
     Status::invalid_argument(error.to_string())
 }
 
-/// Runs `call` where `journal` is led. The errors are `NoShow`, `Archived`, `Broken` and `OutcomeUnknown`.
-pub async fn call<C: Call>(app: &App, journal: ShowId, call: &C) -> Result<C::Reply, LeaderError> {
+/// Runs `call` where `journal` is led. The errors are `NoJournal`, `Archived`, `Broken` and `OutcomeUnknown`.
+pub async fn call<C: Call>(app: &App, journal: C::Id, call: &C) -> Result<C::Reply, LeaderError> {
     tokio::time::timeout(TIMEOUT, attempts(app, journal, call))
         .await
         .unwrap_or(Err(LeaderError::OutcomeUnknown))
@@ -178,18 +184,19 @@ pub async fn ask<T: DeserializeOwned>(
     serde_json::from_slice(&tokio::time::timeout(REGION_TIMEOUT, first_reply).await.ok()??).ok()
 }
 
-async fn attempts<C: Call>(app: &App, journal: ShowId, call: &C) -> Result<C::Reply, LeaderError> {
+async fn attempts<C: Call>(app: &App, id: C::Id, call: &C) -> Result<C::Reply, LeaderError> {
+    let journal: JournalId = id.into();
     let mut redirect = None;
     for attempt in 0..ATTEMPTS {
         if attempt > 0 {
             tokio::time::sleep(BACKOFF.pause(attempt)).await;
         }
         // If the local copy of the registry lacks the journal, the local attempt asks the registry.
-        let owner = redirect.take().or_else(|| app.view.show(journal).map(|record| record.owner));
-        match send(app, owner.as_ref().unwrap_or(app.region()), journal, call).await {
+        let owner = redirect.take().or_else(|| app.view.journal(journal).map(|record| record.owner));
+        match send(app, owner.as_ref().unwrap_or(app.region()), id, call).await {
             Ok(reply) => return Ok(reply),
             Err(LeaderError::NotOwner { owner, .. }) => redirect = Some(owner),
-            Err(error @ (LeaderError::NoShow | LeaderError::Archived | LeaderError::Broken(_))) => {
+            Err(error @ (LeaderError::NoJournal | LeaderError::Archived | LeaderError::Broken(_))) => {
                 return Err(error);
             }
             Err(error) => tracing::debug!(%journal, %error, "a forwarded call failed"),
@@ -199,12 +206,8 @@ async fn attempts<C: Call>(app: &App, journal: ShowId, call: &C) -> Result<C::Re
 }
 
 /// Tries the owner's processes in the same order as the gateways, so that one process keeps the leadership.
-async fn send<C: Call>(
-    app: &App,
-    owner: &RegionName,
-    journal: ShowId,
-    call: &C,
-) -> Result<C::Reply, LeaderError> {
+async fn send<C: Call>(app: &App, owner: &RegionName, id: C::Id, call: &C) -> Result<C::Reply, LeaderError> {
+    let journal: JournalId = id.into();
     let broken = |error: serde_json::Error| LeaderError::Broken(error.to_string());
     let mut processes = app.view.sessions();
     processes.retain(|process| process.region == *owner);
@@ -219,7 +222,7 @@ async fn send<C: Call>(
             Err(error) => tracing::debug!(%journal, %owner, %error, "cannot reach a process"),
         }
     }
-    if owner == app.region() { run(call, app, journal).await } else { Err(LeaderError::OutcomeUnknown) }
+    if owner == app.region() { run(call, app, id).await } else { Err(LeaderError::OutcomeUnknown) }
 }
 
 #[cfg(test)]
@@ -240,7 +243,8 @@ mod tests {
         let reply = handle(json!({ "read_cinema": created.id() })).await.unwrap();
         assert_eq!(serde_json::from_slice::<Value>(&reply).unwrap()["name"], "Rex");
 
-        let envelope = |name: &str| json!({ "name": name, "journal": ShowId::new(&region("eu")), "call": 1 });
+        let envelope =
+            |name: &str| json!({ "name": name, "journal": common::ShowId::new(&region("eu")), "call": 1 });
         for (body, code) in [
             (envelope("of-a-later-release"), Code::Unimplemented),
             (envelope(domain::exchange::Take::NAME), Code::InvalidArgument),

@@ -3,16 +3,16 @@
 use axum::extract::State;
 use common::authz::Authorized;
 use common::http::{Json, Path};
-use common::problem::ProblemDetails;
 use common::{BasketId, CinemaId, Problem, clock};
 
-use super::day::{Day, Selection};
 use super::order::BasketOrder;
 use super::quote::{BasketQuote, Cashier};
 use super::sale;
 use super::view::BasketView;
 use crate::runtime::app::App;
 use crate::runtime::commands::RequestOrigin;
+use crate::runtime::sagas::baskets::Selection;
+use crate::sales::business_day::BusinessDay;
 
 /// Quote a basket
 ///
@@ -23,8 +23,8 @@ use crate::runtime::commands::RequestOrigin;
     request_body = BasketOrder,
     responses(
         (status = 200, description = "The quote", body = BasketQuote),
-        (status = 404, description = "`not-found`, `gift-code-unusable`", body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 409, description = "`basket-changed`, `item-sold-out`, `payment-mismatch`, `upgrade-not-finished`, or the refusal of a reservation with its `show_id`, such as `seats-unavailable`, `not-on-sale`, `reservation-expired` or `wrong-state`", body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 404, description = "`not-found`, `gift-code-unusable`"),
+        (status = 409, description = "`basket-changed`, `item-sold-out`, `payment-mismatch`, `upgrade-not-finished`, or the refusal of a reservation with its `show_id`, such as `seats-unavailable`, `not-on-sale`, `reservation-expired` or `wrong-state`"),
     )
 )]
 pub(super) async fn quote(
@@ -34,7 +34,7 @@ pub(super) async fn quote(
     Path(cinema): Path<CinemaId>,
     Json(order): Json<BasketOrder>,
 ) -> Result<Json<BasketQuote>, Problem> {
-    let (cashier, day) = (Cashier::of(authorized, origin)?, Day::today(&app, cinema).await?);
+    let (cashier, day) = (Cashier::of(authorized, origin)?, BusinessDay::today(&app, cinema).await?);
     let id = BasketId::new(day.id(), clock::now(), rand::random());
     let sold_out = day.read(&app, Selection::None).await?.sold_out;
     Ok(Json(super::quote::quote(&app, &cashier, &day, id, &order, &sold_out).await?.into()))
@@ -53,8 +53,8 @@ pub(super) async fn quote(
     request_body = BasketOrder,
     responses(
         (status = 200, description = "The sold basket", body = BasketView),
-        (status = 404, description = "`not-found`, `gift-code-unusable`", body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 409, description = "`basket-changed`, `basket-not-sold`, `cash-not-accepted`, `item-sold-out`, `no-open-shift`, `payment-mismatch`, `upgrade-not-finished`, or the refusal of a reservation with its `show_id`, such as `seats-unavailable`, `not-on-sale`, `reservation-expired` or `wrong-state`", body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 404, description = "`not-found`, `gift-code-unusable`"),
+        (status = 409, description = "`basket-changed`, `basket-not-sold`, `cash-not-accepted`, `item-sold-out`, `no-open-shift`, `payment-mismatch`, `upgrade-not-finished`, or the refusal of a reservation with its `show_id`, such as `seats-unavailable`, `not-on-sale`, `reservation-expired` or `wrong-state`"),
     )
 )]
 pub(super) async fn sell(
@@ -64,7 +64,7 @@ pub(super) async fn sell(
     Path((cinema, id)): Path<(CinemaId, BasketId)>,
     Json(order): Json<BasketOrder>,
 ) -> Result<Json<BasketView>, Problem> {
-    let (cashier, day) = (Cashier::of(authorized, origin)?, Day::of(&app, cinema, id).await?);
+    let (cashier, day) = (Cashier::of(authorized, origin)?, BusinessDay::of(&app, cinema, id).await?);
     // In a task of its own, so that no seat waits for the reconciler if the client disconnects.
     let task = tokio::spawn(async move {
         let (basket, codes) = sale::sell(&app, &cashier, &day, id, &order).await?;
@@ -85,7 +85,7 @@ pub(super) async fn read(
     State(app): State<App>,
     Path((cinema, id)): Path<(CinemaId, BasketId)>,
 ) -> Result<Json<BasketView>, Problem> {
-    let day = Day::of(&app, cinema, id).await?;
+    let day = BusinessDay::of(&app, cinema, id).await?;
     Ok(Json(BasketView::of(&app, &day, &day.basket(&app, id).await?, &[]).await?))
 }
 
@@ -104,7 +104,7 @@ pub(super) async fn abandon(
     origin: RequestOrigin,
     Path((cinema, id)): Path<(CinemaId, BasketId)>,
 ) -> Result<Json<BasketView>, Problem> {
-    let (cashier, day) = (Cashier::of(authorized, origin)?, Day::of(&app, cinema, id).await?);
+    let (cashier, day) = (Cashier::of(authorized, origin)?, BusinessDay::of(&app, cinema, id).await?);
     let basket = sale::abandon(&app, &cashier, &day, id).await?;
     Ok(Json(BasketView::of(&app, &day, &basket, &[]).await?))
 }

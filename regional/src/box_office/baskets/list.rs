@@ -2,16 +2,16 @@
 
 use axum::extract::State;
 use common::http::{Json, Page, Paging, Path, Query};
-use common::{BasketId, CinemaId, Problem, ReservationId, ShowId};
+use common::{BasketId, CinemaId, JournalId, Problem, ReservationId};
 use engine::leaders::LeaderError;
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 
-use super::calls::current;
-use super::day::{Day, Selection};
 use super::view::BasketSummary;
 use crate::runtime::app::App;
-use crate::runtime::forward::{self, Call};
+use crate::runtime::forward::{self, Call, current};
+use crate::runtime::sagas::baskets::Selection;
+use crate::sales::business_day::BusinessDay;
 
 #[derive(Deserialize, utoipa::IntoParams)]
 #[serde(deny_unknown_fields)]
@@ -37,13 +37,14 @@ pub struct FindSeller(CinemaId, ReservationId);
 
 impl Call for FindSeller {
     const NAME: &'static str = "basket-of-reservation";
+    type Id = JournalId;
     type Reply = Option<BasketId>;
 
-    async fn run(&self, app: &App, journal: ShowId) -> Result<Option<BasketId>, LeaderError> {
+    async fn run(&self, app: &App, journal: JournalId) -> Result<Option<BasketId>, LeaderError> {
         let &Self(cinema, reservation) = self;
         Ok(current(app, journal)
             .await?
-            .read(|show| show.baskets().seller_of(reservation).filter(|_| show.plan.facts.cinema == cinema)))
+            .read(|sales| sales.seller_of(reservation).filter(|_| sales.heading.cinema == cinema)))
     }
 }
 
@@ -65,15 +66,15 @@ pub(super) async fn list(
         (paging.limit()?, paging.after()?.map(|number| number.parse::<usize>()).transpose());
     let before = before.map_err(|_| Problem::invalid("cursor", "is not a cursor of this list"))?;
     let number = query.number.map(|number| number as usize);
-    let mut day = Day::today(&app, cinema).await?;
+    let mut day = BusinessDay::today(&app, cinema).await?;
     day.date = query.date.unwrap_or(day.date);
     let selection = match (query.reservation_id, number) {
-        (Some(id), _) => match forward::call(&app, id.show(), &FindSeller(cinema, id)).await {
+        (Some(id), _) => match forward::call(&app, id.journal(), &FindSeller(cinema, id)).await {
             Ok(Some(basket)) => {
-                day = Day::of(&app, cinema, basket).await?;
+                day = BusinessDay::of(&app, cinema, basket).await?;
                 Selection::One(basket)
             }
-            Ok(None) | Err(LeaderError::NoShow) => Selection::None,
+            Ok(None) | Err(LeaderError::NoJournal) => Selection::None,
             Err(error) => return Err(error.into()),
         },
         (None, Some(last)) => Selection::Sold { last, limit: 1 },

@@ -6,16 +6,16 @@ use axum::extract::State;
 use common::authz::Authorized;
 use common::http::{Json, Path};
 use common::{CinemaId, Money, Problem};
-use domain::baskets::{BasketCommand, Step};
-use domain::{MenuItem, Terms};
+use domain::work::BasketStep;
+use domain::{DayCommand, MenuItem, Terms};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::calls::Execute;
-use super::day::{Day, Selection};
 use super::quote::Cashier;
 use crate::runtime::app::App;
 use crate::runtime::commands::RequestOrigin;
+use crate::runtime::sagas::baskets::{Execute, Selection};
+use crate::sales::business_day::BusinessDay;
 
 #[derive(Serialize, ToSchema)]
 pub(super) struct Menu {
@@ -63,7 +63,7 @@ pub(super) async fn read(
     State(app): State<App>,
     Path(cinema): Path<CinemaId>,
 ) -> Result<Json<Menu>, Problem> {
-    let day = Day::today(&app, cinema).await?;
+    let day = BusinessDay::today(&app, cinema).await?;
     Ok(Json(Menu::of(day.terms(&app).await?, &day.read(&app, Selection::None).await?.sold_out)))
 }
 
@@ -83,11 +83,11 @@ pub(super) async fn mark(
     Path((cinema, code)): Path<(CinemaId, String)>,
     Json(ItemMark { sold_out }): Json<ItemMark>,
 ) -> Result<Json<Menu>, Problem> {
-    let (cashier, day) = (Cashier::of(authorized, origin)?, Day::today(&app, cinema).await?);
+    let (cashier, day) = (Cashier::of(authorized, origin)?, BusinessDay::today(&app, cinema).await?);
     let terms = day.terms(&app).await?;
     terms.item(&code).ok_or_else(|| Problem::not_found("item"))?;
     day.open(&app, Selection::None).await?;
-    let step = Step::new(day.id(), BasketCommand::MarkItem { code, sold_out }, Some(cashier.id));
+    let step = BasketStep::new(day.id(), DayCommand::MarkItem { code, sold_out }, Some(cashier.id));
     Execute { step, basket: None, from: cashier.address_text() }.send(&app).await?;
     Ok(Json(Menu::of(terms, &day.read(&app, Selection::None).await?.sold_out)))
 }

@@ -1,10 +1,8 @@
-//! Baskets: the sales of a till. `domain::baskets` has the rules and the protocol; this feature makes their calls.
+//! Baskets: the sales of a till. `domain::baskets` has the rules and the protocol; this feature has their routes.
 //!
 //! Invariants: every route reaches its journals through `forward`, so any region serves it. A sale is refused only after
 //! the day's journal has the refusal, so a delayed repetition cannot sell what the cashier was told is not sold.
 
-mod calls;
-mod day;
 mod http;
 mod list;
 mod menu;
@@ -18,23 +16,23 @@ mod tests;
 mod view;
 
 use common::authz::Permission;
-use common::routes;
-use utoipa_axum::router::OpenApiRouter;
 
-pub use self::calls::problem;
-pub use self::day::{Day, Selection};
-pub use self::sale::{reconcile, settle_of};
-use crate::runtime::app::App;
-use crate::runtime::feature::Feature;
+use crate::runtime::feature::{Feature, router};
 use crate::runtime::forward::route;
 
 pub const FEATURE: Feature = Feature {
-    routes,
+    routes: router![
+        [list::list],
+        [http::quote],
+        [http::sell, http::read],
+        [http::abandon],
+        [refunds::refund],
+        [menu::read],
+        [menu::mark]
+    ],
     permissions: PERMISSIONS,
     problems: problems::CODES,
     calls: &[
-        route::<calls::Execute>(),
-        route::<day::DayCall>(),
         route::<list::FindSeller>(),
         route::<quote::Appraise>(),
         route::<refunds::TakeBack>(),
@@ -54,14 +52,3 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("GET", "/v1/cinemas/{id}/menu", SELL),
     ("PUT", "/v1/cinemas/{id}/menu/{code}", SELL),
 ];
-
-fn routes() -> OpenApiRouter<App> {
-    OpenApiRouter::new()
-        .routes(routes!(list::list))
-        .routes(routes!(http::quote))
-        .routes(routes!(http::sell, http::read))
-        .routes(routes!(http::abandon))
-        .routes(routes!(refunds::refund))
-        .routes(routes!(menu::read))
-        .routes(routes!(menu::mark))
-}

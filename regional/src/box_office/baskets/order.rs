@@ -1,8 +1,8 @@
 //! The request for a basket, and its validation.
 
-use common::{Amount, Currency, Problem, ReservationId, ShowId, clock, text};
+use common::{Amount, Currency, DayId, JournalId, Problem, ReservationId, ShowId, clock, text};
 use domain::OrderedItem;
-use domain::baskets::{Goods, SeatWish};
+use domain::baskets::{PartGoods, SeatWish};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -70,8 +70,8 @@ pub struct BasketPayment {
 
 impl BasketOrder {
     /// The orders of the basket. The food is the last one, in the journal `day`.
-    pub fn goods(&self, day: ShowId) -> Result<Vec<(ReservationId, Goods)>, Problem> {
-        let new_id = |show| ReservationId::new(show, clock::now(), rand::random());
+    pub fn goods(&self, day: DayId) -> Result<Vec<(ReservationId, PartGoods)>, Problem> {
+        let new_id = |journal: JournalId| ReservationId::new(journal, clock::now(), rand::random());
         let mut all = Vec::new();
         for (at, wanted) in self.tickets.iter().enumerate() {
             let (field, ids) = (format!("tickets[{at}]"), (wanted.show_id, wanted.reservation_id));
@@ -80,13 +80,13 @@ impl BasketOrder {
             }
             all.push(match (ids, wanted.seats.is_empty()) {
                 ((Some(show), None), false) => (
-                    new_id(show),
-                    Goods::Seats {
+                    new_id(show.into()),
+                    PartGoods::Seats {
                         reference: reference(),
                         seats: wanted.seats.iter().map(cleaned).collect(),
                     },
                 ),
-                ((None, Some(reservation)), true) => (reservation, Goods::Reservation),
+                ((None, Some(reservation)), true) => (reservation, PartGoods::Reservation),
                 _ => {
                     return Err(Problem::invalid(
                         field,
@@ -95,13 +95,11 @@ impl BasketOrder {
                 }
             });
         }
-        if all.iter().any(|(id, _)| !id.show().is_show()) {
-            return Err(Problem::not_found("show"));
-        }
+
         if !self.items.is_empty() {
             all.push((
-                new_id(day),
-                Goods::Items { reference: reference(), items: items::validated(&self.items)? },
+                new_id(day.into()),
+                PartGoods::Items { reference: reference(), items: items::validated(&self.items)? },
             ));
         }
         if all.is_empty() && self.gift_cards.is_empty() {

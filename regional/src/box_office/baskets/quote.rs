@@ -8,26 +8,26 @@ use common::{
     BasketId, CinemaId, Currency, GiftCodeId, Money, Problem, ReservationId, ShowId, UserId, clock,
 };
 use domain::baskets::{
-    Appraisal, Draft, DraftPart, Failure, Goods, Intent, Offer, appraise, assign_vouchers, plan, unsold,
+    Appraisal, Draft, DraftPart, Failure, Intent, Offer, PartGoods, assign_vouchers, plan,
 };
-use domain::book::{CodeDigest, GiftCode};
+use domain::gift_book::{CodeDigest, GiftCode};
+use domain::legacy::day_of;
 use domain::vouchers::Discount;
-use domain::{Created, Key, Method, Obstacle, Refusal, Show, Terms};
+use domain::{Created, Heading, Key, Method, Obstacle, Refusal, Show, Terms};
 use engine::leaders::LeaderError;
 use futures::future::try_join_all;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::calls::{current, problem};
-use super::day::Day;
 use super::order::{BasketOrder, sum};
 use super::view::PartHeading;
-use crate::box_office::shifts::GiftCardLimit;
 use crate::runtime::app::App;
 use crate::runtime::commands::{CallerContext, RequestOrigin};
-use crate::runtime::forward::{self, Call};
+use crate::runtime::forward::{self, Call, current, problem};
+use crate::sales::business_day::BusinessDay;
 use crate::sales::gift_codes::lookup;
 use crate::sales::reservations::breakdown::BreakdownView;
+use crate::sales::till::GiftCardLimit;
 
 /// A caller who acts for the cinema. A partner with the right to take cash does not.
 pub struct Cashier {
@@ -58,7 +58,7 @@ impl Cashier {
     async fn look_up(
         &self,
         app: &App,
-        day: &Day,
+        day: &BusinessDay,
         codes: &[String],
         are_cards: bool,
     ) -> Result<Vec<GiftCode>, Problem> {
@@ -81,7 +81,7 @@ pub struct Appraise {
     cinema: CinemaId,
     currency: Currency,
     reservation: ReservationId,
-    goods: Goods,
+    goods: PartGoods,
     discounts: Vec<Discount>,
     by: UserId,
 }
@@ -90,22 +90,25 @@ type Appraised = Result<(Appraisal, PartHeading), Box<Failure>>;
 
 impl Call for Appraise {
     const NAME: &'static str = "basket-appraisal";
+    type Id = ShowId;
     type Reply = Appraised;
 
     async fn run(&self, app: &App, journal: ShowId) -> Result<Appraised, LeaderError> {
-        let own = |show: &Show| (show.plan.facts.cinema == self.cinema).then(|| self.of(show));
-        current(app, journal).await?.read(own).ok_or(LeaderError::NoShow)
-    }
-}
-
-impl Appraise {
-    fn of(&self, show: &Show) -> Appraised {
-        let appraised = if show.plan.facts.currency == self.currency {
-            appraise(show, self.reservation, &self.goods, &self.discounts, Some(self.by), clock::now())
-        } else {
-            Err(Refusal::WrongState(Obstacle::ShowInOtherCurrency))
+        let own = |show: &Show| {
+            if show.sales.heading.cinema != self.cinema {
+                return Err(LeaderError::NoJournal);
+            }
+            let appraised = if show.sales.heading.currency == self.currency {
+                show.appraise(self.reservation, &self.goods, &self.discounts, Some(self.by), clock::now())
+            } else {
+                Err(Refusal::WrongState(Obstacle::ShowInOtherCurrency))
+            };
+            Ok(match appraised {
+                Ok((appraisal, _)) => Ok((appraisal, PartHeading::of(&show.sales, Some(show)))),
+                Err(refusal) => Err(Failure::of(refusal, journal.into()).into()),
+            })
         };
-        Ok((appraised.map_err(|refusal| Failure::of(refusal, show.id()))?.0, PartHeading::of(show)))
+        current(app, journal).await?.read(own)
     }
 }
 
@@ -113,24 +116,27 @@ impl Appraise {
 struct Appraiser<'a> {
     app: &'a App,
     /// The day with the present terms.
-    menu: Show,
+    menu: domain::Day,
     by: UserId,
 }
 
 impl Appraiser<'_> {
     async fn part(
         &self,
-        (reservation, goods): (ReservationId, Goods),
+        (reservation, goods): (ReservationId, PartGoods),
         vouchers: Vec<(GiftCodeId, Discount)>,
     ) -> Result<(DraftPart, PartHeading), Problem> {
-        let Created { cinema, currency, .. } = self.menu.plan.facts;
+        let Heading { cinema, currency, .. } = self.menu.sales.heading;
         let discounts = vouchers.iter().map(|(_, discount)| *discount).collect();
         let call = Appraise { cinema, currency, reservation, goods, discounts, by: self.by };
-        let appraised = match reservation.show() {
-            day if day.is_day() => call.of(&self.menu),
-            show => forward::call(self.app, show, &call).await?,
+        let (appraisal, heading) = if let PartGoods::Items { .. } = call.goods {
+            let food =
+                self.menu.appraise(reservation, &call.goods, &call.discounts, Some(self.by), clock::now())?;
+            (food.0, PartHeading::of(&self.menu.sales, None))
+        } else {
+            let appraised = forward::call(self.app, ShowId::unchecked(reservation.journal()), &call).await?;
+            appraised.map_err(|failure| problem(self.app, *failure))?
         };
-        let (appraisal, heading) = appraised.map_err(|failure| problem(self.app, *failure))?;
         Ok((DraftPart { reservation, goods: call.goods, vouchers, appraisal }, heading))
     }
 }
@@ -147,7 +153,7 @@ pub struct Quoted {
 pub async fn quote(
     app: &App,
     cashier: &Cashier,
-    day: &Day,
+    day: &BusinessDay,
     id: BasketId,
     order: &BasketOrder,
     sold_out: &BTreeSet<String>,
@@ -160,7 +166,7 @@ pub async fn quote(
             limit.check(&format!("gift_cards[{at}].amount"), *amount)?;
         }
     }
-    if let Some((_, Goods::Items { items, .. })) = goods.last()
+    if let Some((_, PartGoods::Items { items, .. })) = goods.last()
         && let Some(item) = items.iter().find(|item| sold_out.contains(&item.code))
     {
         return Err(Problem::conflict("item-sold-out", "an item is sold out").with("item", &item.code));
@@ -173,7 +179,7 @@ pub async fn quote(
 
     let terms = day.terms(app).await?.stored();
     let appraiser =
-        Appraiser { app, menu: unsold(Created { terms: terms.clone(), ..day.facts()? }), by: cashier.id };
+        Appraiser { app, menu: day_of(Created { terms: terms.clone(), ..day.facts()? }), by: cashier.id };
     let calls: Vec<_> = goods.into_iter().map(|goods| appraiser.part(goods, Vec::new())).collect();
     let (mut parts, headings): (Vec<_>, Vec<_>) = try_join_all(calls).await?.into_iter().unzip();
     assign_vouchers(&mut parts, &vouchers);
@@ -263,14 +269,14 @@ impl From<Quoted> for BasketQuote {
         let (mut tickets, mut items) = (Vec::new(), None);
         for (DraftPart { reservation, goods, appraisal, .. }, heading) in parts {
             let breakdown = BreakdownView::of(appraisal.breakdown, intent.currency);
-            if reservation.show().is_day() {
+            if let PartGoods::Items { .. } = goods {
                 items = Some(breakdown);
                 continue;
             }
             let seats = appraisal.seats.into_iter();
             tickets.push(QuotedTickets {
                 heading,
-                reservation_id: (goods == Goods::Reservation).then_some(reservation),
+                reservation_id: (goods == PartGoods::Reservation).then_some(reservation),
                 seats: seats
                     .map(|s| QuotedSeat { seat: s.name, category: s.category, price: money(s.price) })
                     .collect(),

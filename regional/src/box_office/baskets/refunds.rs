@@ -6,30 +6,29 @@
 use axum::extract::State;
 use common::authz::Authorized;
 use common::http::{Json, Path, Query, RequiredIdempotencyKey};
-use common::problem::ProblemDetails;
+use common::version::NEWEST;
 use common::{
-    BasketId, CinemaId, GiftCodeId, Money, Problem, RefundId, ReservationId, ShowId, UserId, clock,
+    BasketId, CinemaId, GiftCodeId, JournalId, Money, Problem, RefundId, ReservationId, UserId, clock,
 };
 use domain::baskets::{Failure, Intent, Status};
-use domain::book::BookCommand;
+use domain::gift_book::BookCommand;
 use domain::{
-    Cancel, CancelItems, CashFlow, Command, CommandRecord, CommandRequest, Decision, Event, Key, Method,
-    Obstacle, OrderedItem, Refusal, Show, decide,
+    Aggregate, Cancel, CancelItems, CashFlow, Command, CommandRecord, CommandRequest, Decision, Event,
+    JournalState, Key, Method, Obstacle, OrderedItem, Refusal, SalesCommand, ShowCommand,
 };
 use engine::leaders::{CommandResult, LeaderError};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::calls::{current, problem};
-use super::day::Day;
 use super::quote::Cashier;
 use super::view::MethodAmount;
-use crate::box_office::shifts::check_cash;
 use crate::runtime::app::App;
 use crate::runtime::commands::{DryRun, RequestOrigin};
-use crate::runtime::forward::{self, Call};
+use crate::runtime::forward::{self, Call, problem};
+use crate::runtime::sagas;
+use crate::sales::business_day::BusinessDay;
 use crate::sales::items;
-use crate::sales::payments::saga;
+use crate::sales::till::check_cash;
 
 const GONE: Refusal = Refusal::WrongState(Obstacle::TakenBack);
 
@@ -75,34 +74,38 @@ enum Returned {
 }
 
 impl Returned {
-    fn journal_and_id(&self) -> (ShowId, String) {
+    fn journal_and_id(&self) -> (JournalId, String) {
         match self {
-            Self::Card(id) => (id.show(), id.to_string()),
-            Self::Seats(id, _) | Self::Items(id, _) => (id.show(), id.to_string()),
+            Self::Card(id) => (id.journal(), id.to_string()),
+            Self::Seats(id, _) | Self::Items(id, _) => (id.journal(), id.to_string()),
         }
     }
 
     fn command(&self, refund: RefundId) -> Command {
         match *self {
-            Self::Card(id) => Command::Book(Box::new(BookCommand::Reverse { id })),
-            Self::Seats(reservation, ref seats) => {
-                Command::Cancel(Cancel { reservation, seats: Some(seats.clone()), by_staff: true, refund })
-            }
+            Self::Card(id) => BookCommand::Reverse { id }.into(),
+            Self::Seats(reservation, ref seats) => ShowCommand::Cancel(Cancel {
+                reservation,
+                seats: Some(seats.clone()),
+                by_staff: true,
+                refund,
+            })
+            .into(),
             Self::Items(reservation, ref items) => {
-                Command::CancelItems(CancelItems { reservation, items: items.clone(), refund })
+                SalesCommand::CancelItems(CancelItems { reservation, items: items.clone(), refund }).into()
             }
         }
     }
+}
 
-    /// What the customer gets, from the command's events and the state after them.
-    fn amounts(&self, after: &Show, events: &[Event]) -> Vec<(Method, i64)> {
-        if let Self::Card(id) = self {
-            let paid = after.baskets().cards.get(id).into_iter().flat_map(|tender| tender.amounts());
-            return paid.map(|(method, amount, _)| (method, amount)).collect();
-        }
-        let refunds = events.iter().filter_map(|event| after.refunds.get(&event.started_refund()?));
-        refunds.map(|refund| (after.payment_of(&refund).method, refund.cash())).collect()
-    }
+/// What the customer gets for an order, from the command's events and the state after them.
+fn refunded(after: &JournalState, events: &[Event]) -> TakenBack {
+    let amounts = events.iter().filter_map(|event| {
+        let sales = after.sales()?;
+        let refund = sales.refunds.get(&event.started_refund()?)?;
+        Some((sales.payment_of(&refund).method, refund.cash()))
+    });
+    TakenBack::Amounts(amounts.collect())
 }
 
 impl ReturnedLines {
@@ -125,8 +128,9 @@ impl ReturnedLines {
             all.push(Returned::Seats(*id, seats.clone()));
         }
         if !self.items.is_empty() {
-            let food =
-                orders().find(|order| order.show().is_day()).ok_or_else(|| foreign("items[0]".into()))?;
+            let food = orders()
+                .find(|order| order.journal() == intent.id.journal())
+                .ok_or_else(|| foreign("items[0]".into()))?;
             all.push(Returned::Items(food, items::validated(&self.items)?));
         }
         if all.is_empty() {
@@ -155,48 +159,59 @@ pub enum TakenBack {
 
 impl Call for TakeBack {
     const NAME: &'static str = "basket-refund";
+    type Id = JournalId;
     type Reply = TakenBack;
 
-    async fn run(&self, app: &App, journal: ShowId) -> Result<TakenBack, LeaderError> {
-        let command = self.returned.command(RefundId::new(journal, clock::now(), rand::random()));
-        let request = CommandRequest {
-            command,
-            by: Some(self.by),
-            key: self.key,
-            trace: None,
-            from: self.from.clone(),
-        };
-        if self.is_trial {
-            return current(app, journal).await?.read(|show| self.trial(show, &request));
+    async fn run(&self, app: &App, journal: JournalId) -> Result<TakenBack, LeaderError> {
+        let mut taken = self.execute(app, journal).await?;
+        // The price of a card goes back as it was paid.
+        if let (Returned::Card(id), TakenBack::Amounts(amounts)) = (&self.returned, &mut taken) {
+            let paid = app.engine.leaders.get(id.book()).await?.read(|book| book.tenders.get(id).copied());
+            amounts.extend(paid.iter().flat_map(|paid| paid.amounts()).map(|(method, sum, _)| (method, sum)));
         }
-        let (handle, result) = app.engine.leaders.execute(journal, request).await?;
+        Ok(taken)
+    }
+}
+
+impl TakeBack {
+    async fn execute(&self, app: &App, journal: JournalId) -> Result<TakenBack, LeaderError> {
+        let command = self.returned.command(RefundId::new(journal, clock::now(), rand::random()));
+        let (by, from) = (Some(self.by), self.from.clone());
+        let request = CommandRequest { command, by, key: self.key, trace: None, from };
+        if self.is_trial {
+            let handle = app.engine.leaders.journal(journal).await?;
+            handle.prove_current().await?;
+            return handle.read(|state| self.trial(state, &request));
+        }
+        let (handle, result) = app.engine.leaders.dispatch(journal, request).await?;
         Ok(match result {
             CommandResult::Done { group, repeated } => {
-                saga::execute_refunds(app, &handle, &group, repeated).await;
-                TakenBack::Amounts(handle.read(|show| self.returned.amounts(show, &group.events)))
+                sagas::follow_up(app, &handle, &group, repeated).await;
+                handle.read(|state| refunded(state, &group.events))
             }
             CommandResult::Already => TakenBack::Refused(Failure::of(GONE, journal)),
             CommandResult::Refused { refusal, .. } => TakenBack::Refused(Failure::of(refusal, journal)),
         })
     }
-}
 
-impl TakeBack {
-    fn trial(&self, show: &Show, request: &CommandRequest) -> Result<TakenBack, LeaderError> {
-        let refused = |refusal| TakenBack::Refused(Failure::of(refusal, show.id()));
+    fn trial(&self, state: &JournalState, request: &CommandRequest) -> Result<TakenBack, LeaderError> {
+        let refused = |refusal| TakenBack::Refused(Failure::of(refusal, state.id()));
         // They would get a customer's refund, and its cash would be owed instead of handed out.
         if let Returned::Seats(id, _) = &self.returned
-            && show.reservations.get(id).is_some_and(|order| order.buyer() == Some(self.by))
+            && state
+                .sales()
+                .and_then(|sales| sales.reservations.get(id))
+                .is_some_and(|order| order.buyer() == Some(self.by))
         {
             return Ok(refused(Refusal::OwnOrder));
         }
         let at = clock::now();
-        Ok(match decide(show, request, at) {
+        Ok(match state.decide_request(request, at, NEWEST) {
             Decision::Do(events) => {
                 let record = CommandRecord { at, by: request.by, key: None, trace: None, from: None, events };
-                let mut after = show.clone();
-                after.apply_group(show.seq + 1, 0, &record).map_err(LeaderError::Broken)?;
-                TakenBack::Amounts(self.returned.amounts(&after, &record.events))
+                let mut after = state.clone();
+                after.apply_record(state.seq() + 1, 0, &record).map_err(LeaderError::Broken)?;
+                refunded(&after, &record.events)
             }
             Decision::Repeat { .. } => TakenBack::Earlier,
             Decision::Already => refused(GONE),
@@ -261,7 +276,7 @@ impl Outcome {
     request_body = ReturnedLines,
     responses(
         (status = 200, description = "What goes back", body = BasketRefund),
-        (status = 409, description = "`no-open-shift`, `companion-alone`, `wrong-state`", body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`no-open-shift`, `companion-alone`, `wrong-state`"),
     )
 )]
 pub(super) async fn refund(
@@ -273,7 +288,7 @@ pub(super) async fn refund(
     key: Result<RequiredIdempotencyKey, Problem>,
     Json(lines): Json<ReturnedLines>,
 ) -> Result<Json<BasketRefund>, Problem> {
-    let (cashier, day) = (Cashier::of(authorized, origin)?, Day::of(&app, cinema, id).await?);
+    let (cashier, day) = (Cashier::of(authorized, origin)?, BusinessDay::of(&app, cinema, id).await?);
     let key = if dry.dry_run == Some(true) { None } else { Some(key?.0) };
     let basket = day.basket(&app, id).await?;
     let intent = basket.intent.filter(|_| basket.status == Status::Committed && basket.is_finished);

@@ -5,14 +5,17 @@ mod card_limit;
 use std::collections::BTreeSet;
 
 use common::{BasketId, ReservationId, ShowId, clock};
-use domain::baskets::{BasketCommand, Step};
+use domain::DayCommand;
+use domain::baskets::PartCommand;
+use domain::work::BasketStep;
 use engine::testing::{owned_by, show_with};
 use jiff::{SignedDuration, ToSpan};
 use serde_json::{Value, json};
 
-use super::calls::Execute;
 use super::sale;
 use crate::back_office::reports::tests::routes::Books;
+use crate::runtime::sagas::baskets::Execute;
+use crate::sales::reconciler;
 use crate::testing::Answer;
 use crate::testing::box_office::{Caller, named};
 
@@ -268,26 +271,27 @@ async fn tills_get_different_best_seats_and_the_reconciler_ends_what_they_leave(
     );
 
     let first: BasketId = text(&sold[0]["id"]).parse().unwrap();
-    let day = first.show();
-    let mut intent = sale::decide(app, first, BasketCommand::Commit(first)).await.unwrap().intent.unwrap();
+    let day = first.day();
+    let mut intent = sale::decide(app, first, DayCommand::Commit(first)).await.unwrap().intent.unwrap();
     let shift = ok(foyer.post(&ann, "shifts", json!({"opening_float": 0})).await);
     for (secs, status, free) in [(60, "not_sold", 4), (15, "sold", 3), (0, "pending", 2)] {
         let now = clock::now();
         let (basket, part) = (BasketId::new(day, now, secs), &mut intent.parts[0]);
         (intent.id, part.reservation) = (basket, ReservationId::new(foyer.shows[0], now, secs));
         part.shares[0].payment = common::PaymentId::new(foyer.shows[0], now, secs);
-        let step =
-            Step::new(foyer.shows[0], BasketCommand::Hold { basket, part: part.clone() }, Some(ann.account));
-        sale::decide(app, basket, BasketCommand::Begin { intent: intent.clone(), terms: None })
-            .await
-            .unwrap();
+        let step = BasketStep::new(
+            foyer.shows[0],
+            PartCommand::Hold { basket, part: part.clone() },
+            Some(ann.account),
+        );
+        sale::decide(app, basket, DayCommand::Begin { intent: intent.clone(), terms: None }).await.unwrap();
         Execute { step, basket: None, from: None }.send(app).await.unwrap();
         let path = format!("{}/baskets/{basket}", foyer.path);
         assert_eq!(ok(ann.get(&path).await)["status"], "pending");
         foyer.books.show_projected(day).await;
         let attended = "SELECT FROM projected WHERE show_id = $1 AND attend_at IS NOT NULL";
         app.db().await.unwrap().query_one(attended, &[&day.0]).await.unwrap();
-        sale::reconcile(app, day, now + SignedDuration::from_secs(secs.into())).await;
+        reconciler::finish(app, day.into(), now + SignedDuration::from_secs(secs.into())).await;
         assert_eq!((text(&ok(ann.get(&path).await)["status"]), foyer.free_seats().await), (status, free));
     }
     let close = format!("/v1/shifts/{}/close", text(&shift["id"]));

@@ -1,8 +1,8 @@
 //! Baskets in the API. The receipt joins those of the parts, which their own journals have issued.
 
-use common::{BasketId, GiftCodeId, Money, Problem, ReservationId, ShowId, UserId};
-use domain::baskets::{Basket, Goods, Intent, NewCard, Part, Status};
-use domain::{Breakdown, BreakdownLine, LineKind, Method, Seller, Show};
+use common::{BasketId, GiftCodeId, JournalId, Money, Problem, ReservationId, UserId};
+use domain::baskets::{Basket, Intent, NewCard, Part, PartGoods, Status};
+use domain::{Breakdown, BreakdownLine, LineKind, Method, Sales, Seller, Show};
 use engine::leaders::LeaderError;
 use futures::future::try_join_all;
 use jiff::Timestamp;
@@ -10,13 +10,14 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use utoipa::ToSchema;
 
-use super::calls::current;
-use super::day::Day;
 use crate::catalogue::restores::Restores;
 use crate::catalogue::shows::view::local_text;
 use crate::runtime::app::App;
-use crate::runtime::forward::{self, Call};
-use crate::sales::gift_codes::{self, BookCall, Code};
+use crate::runtime::forward::{self, Call, current};
+use crate::runtime::sagas::book::BookCall;
+use crate::sales::access::read_with_seats;
+use crate::sales::business_day::BusinessDay;
+use crate::sales::gift_codes::{self, Code};
 use crate::sales::reservations::breakdown::BreakdownView;
 use crate::sales::reservations::lines::SoldLineView;
 use crate::sales::reservations::receipts::ReceiptView;
@@ -50,12 +51,12 @@ pub struct BasketSummary {
 }
 
 impl BasketSummary {
-    pub fn of(day: &Day, basket: &Basket) -> Self {
+    pub fn of(day: &BusinessDay, basket: &Basket) -> Self {
         let intent = basket.intent.as_ref();
         let parts = || intent.into_iter().flat_map(|intent| &intent.parts);
         let portions = |part: &Part| match &part.goods {
-            Goods::Items { items, .. } => items.iter().map(|item| item.quantity).sum(),
-            Goods::Seats { .. } | Goods::Reservation => 0_u32,
+            PartGoods::Items { items, .. } => items.iter().map(|item| item.quantity).sum(),
+            PartGoods::Seats { .. } | PartGoods::Reservation => 0_u32,
         };
         Self {
             id: basket.id,
@@ -93,7 +94,7 @@ pub struct BasketView {
 
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct PartHeading {
-    show_id: ShowId,
+    show_id: JournalId,
     title: String,
     hall_name: String,
     #[schema(example = "2026-12-18T20:15:00+01:00")]
@@ -101,14 +102,12 @@ pub struct PartHeading {
 }
 
 impl PartHeading {
-    pub fn of(show: &Show) -> Self {
-        let facts = &show.plan.facts;
-        let starts_at_local = local_text(show.starts_at, &facts.time_zone);
+    pub fn of(Sales { heading, .. }: &Sales, show: Option<&Show>) -> Self {
         Self {
-            show_id: facts.show,
-            title: facts.title.clone(),
-            hall_name: facts.hall_name.clone(),
-            starts_at_local,
+            show_id: heading.journal,
+            title: heading.title.clone(),
+            hall_name: show.map(|show| show.plan.facts.hall_name.clone()).unwrap_or_default(),
+            starts_at_local: local_text(heading.starts_at, &heading.time_zone),
         }
     }
 }
@@ -183,25 +182,30 @@ pub struct SoldPart {
 
 impl Call for ReadPart {
     const NAME: &'static str = "basket-part";
+    type Id = JournalId;
     type Reply = SoldPart;
 
-    async fn run(&self, app: &App, journal: ShowId) -> Result<SoldPart, LeaderError> {
+    async fn run(&self, app: &App, journal: JournalId) -> Result<SoldPart, LeaderError> {
         let handle = current(app, journal).await?;
-        let restores = Restores::of(app, handle.read(|show| show.plan.facts.cinema)).await;
+        let restores = Restores::of(app, handle.read(|sales| sales.heading.cinema)).await;
         let restores = restores.map_err(|problem| LeaderError::Unavailable(problem.detail))?;
-        let part = handle.read(|show| {
-            let order = show.reservations.get(&self.0)?.value();
-            let receipts = show.receipts_of(order);
+        let part = read_with_seats(&handle, |sales, show| {
+            let order = sales.reservations.get(&self.0)?.value();
+            let receipts = sales.receipts_of(order);
             let (seller, sale) =
                 receipts.first().map(|sale| (sale.heading.seller.clone(), sale.breakdown.clone()))?;
             let view = BasketPart {
                 reservation_id: self.0,
                 reference: order.reference.to_string(),
-                heading: PartHeading::of(show),
-                lines: show.lines_of(order).iter().map(|line| json!(SoldLineView::of(show, line))).collect(),
+                heading: PartHeading::of(sales, show),
+                lines: sales
+                    .lines_of(order)
+                    .iter()
+                    .map(|line| json!(SoldLineView::of(sales, show, line)))
+                    .collect(),
                 receipts: receipts
                     .into_iter()
-                    .map(|receipt| json!(ReceiptView::of(show, receipt, &restores)))
+                    .map(|receipt| json!(ReceiptView::of(sales, receipt, &restores)))
                     .collect(),
             };
             Some(SoldPart { view, seller, sale })
@@ -212,7 +216,7 @@ impl Call for ReadPart {
 
 impl BasketView {
     /// `codes` is empty, or has one for each new card.
-    pub async fn of(app: &App, day: &Day, basket: &Basket, codes: &[Code]) -> Result<Self, Problem> {
+    pub async fn of(app: &App, day: &BusinessDay, basket: &Basket, codes: &[Code]) -> Result<Self, Problem> {
         let summary = BasketSummary::of(day, basket);
         let Some(intent) = basket.intent.as_ref().filter(|_| summary.status == BasketStatus::Sold) else {
             return Ok(Self {
@@ -223,12 +227,12 @@ impl BasketView {
                 receipt: None,
             });
         };
-        let read = |id: ReservationId| async move { forward::call(app, id.show(), &ReadPart(id)).await };
+        let read = |id: ReservationId| async move { forward::call(app, id.journal(), &ReadPart(id)).await };
         let reads: Vec<_> = intent.parts.iter().map(|part| read(part.reservation)).collect();
         let parts = try_join_all(reads).await?;
         let mut gift_cards = Vec::new();
         for (at, card) in intent.cards.iter().enumerate() {
-            let found = gift_codes::codes(app, card.id.show(), &BookCall::FindById(card.id)).await?;
+            let found = gift_codes::codes(app, card.id.book(), &BookCall::FindById(card.id)).await?;
             let code = codes.get(at).map(Code::reveal);
             gift_cards.push(BasketCard {
                 id: card.id,
@@ -246,10 +250,10 @@ impl BasketView {
                 tax_id: None,
             }),
         };
-        let series = Restores::of(app, day.cinema.id).await?.series(day.date, day.id(), basket.at);
+        let series = Restores::of(app, day.cinema.id).await?.series(day.date, day.id().into(), basket.at);
         let receipt = Some(BasketReceipt::of(series, intent, seller, &parts)?);
         let mut tickets: Vec<BasketPart> = parts.into_iter().map(|part| part.view).collect();
-        let items = tickets.pop_if(|last| last.heading.show_id.is_day());
+        let items = tickets.pop_if(|last| last.heading.show_id == basket.id.journal());
         Ok(Self { summary, tickets, items, gift_cards, receipt })
     }
 }

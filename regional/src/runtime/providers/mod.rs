@@ -1,7 +1,7 @@
 //! The interface to payment providers, and its two implementations: the built-in test provider and Stripe.
 //!
 //! Invariant: everything that differs between providers is a method of [`Provider`]. This module knows no journal;
-//! `payments` decides which call to make, and what its result means.
+//! a saga decides which call to make, and what its result means.
 
 mod key_check;
 pub mod payouts;
@@ -15,8 +15,7 @@ use std::ops::Range;
 use common::config::Secret;
 use common::webhook_signature::SigningSecret;
 use common::{CinemaId, CompanyId, Currency, Money, PaymentId, RefundId};
-use domain::refund_steps::Refunded;
-use domain::steps::{Charge, ChargeStatus, ProviderError};
+use domain::work::{Charge, ChargeStatus, Prepared, ProviderError, Refunded};
 use domain::{Dispute, Owned, Payment};
 use http::HeaderMap;
 use jiff::{Timestamp, Zoned};
@@ -109,15 +108,6 @@ pub struct Payer {
     pub email: Option<String>,
     /// The value of an `Accept-Language` header, or empty.
     pub languages: String,
-}
-
-/// A payment that the provider has created.
-#[derive(Debug, PartialEq, Eq)]
-pub struct Prepared {
-    /// See [`Target::reference`].
-    pub reference: String,
-    /// The page on which the customer pays; no charge follows then. Reveal it only when the reference is committed.
-    pub action_url: Option<String>,
 }
 
 /// How the customer pays.

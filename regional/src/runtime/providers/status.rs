@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use domain::steps::ProviderError;
+use domain::work::ProviderError;
 use http::header::RETRY_AFTER;
 use http::{HeaderMap, StatusCode};
 

@@ -8,8 +8,7 @@ use common::config::Secret;
 use common::telemetry::Span;
 use common::{CinemaId, CompanyId, Currency, Money, PaymentId, RefundId};
 use domain::Dispute;
-use domain::refund_steps::Refunded;
-use domain::steps::{Charge, ProviderError};
+use domain::work::{Charge, ProviderError, Refunded};
 use http::StatusCode;
 use jiff::Timestamp;
 use serde::de::DeserializeOwned;
@@ -41,13 +40,6 @@ struct NewCharge<'a> {
     return_url: Option<&'a str>,
 }
 
-#[derive(Serialize)]
-struct NewRefund {
-    id: RefundId,
-    charge: PaymentId,
-    amount: i64,
-}
-
 /// The part of a charge that describes its dispute.
 #[derive(Deserialize)]
 struct DisputeRecord {
@@ -56,26 +48,19 @@ struct DisputeRecord {
 }
 
 #[derive(Deserialize)]
-struct RefundRecord {
-    status: RecordedStatus,
-    #[serde(default)]
-    reason: Option<String>,
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "lowercase")]
-enum RecordedStatus {
+#[serde(tag = "status", rename_all = "lowercase")]
+enum RefundRecord {
     Succeeded,
     Pending,
-    Failed,
+    Failed { reason: Option<String> },
 }
 
 impl From<RefundRecord> for Refunded {
     fn from(record: RefundRecord) -> Self {
-        match record.status {
-            RecordedStatus::Succeeded => Self::Done,
-            RecordedStatus::Pending => Self::Pending,
-            RecordedStatus::Failed => Self::Failed(record.reason.unwrap_or_else(|| "refused".into())),
+        match record {
+            RefundRecord::Succeeded => Self::Done,
+            RefundRecord::Pending => Self::Pending,
+            RefundRecord::Failed { reason } => Self::Failed(reason.unwrap_or_else(|| "refused".into())),
         }
     }
 }
@@ -185,7 +170,7 @@ impl Provider for HttpProvider {
         payment: Target<'_>,
         amount: Money,
     ) -> Result<Refunded, ProviderError> {
-        let body = NewRefund { id, charge: own_id(payment)?, amount: amount.amount };
+        let body = serde_json::json!({ "id": id, "charge": own_id(payment)?, "amount": amount.amount });
         let request = self.client.post(format!("{}/v1/refunds", self.url)).json(&body);
         let record: Option<RefundRecord> = self.call(request).await?;
         record.map(Refunded::from).ok_or_else(|| missing("such charge"))

@@ -1,5 +1,5 @@
 //! The API for exchanges. The leader of the old show authorizes the request and values the old tickets; the leader of the
-//! new show reserves the seats. [`super::transfer`] completes the exchange.
+//! new show reserves the seats. A saga completes the exchange.
 
 use std::net::IpAddr;
 
@@ -7,25 +7,28 @@ use axum::extract::State;
 use axum::response::Response;
 use common::authz::Authorized;
 use common::http::{Json, Path, Query, RequiredIdempotencyKey};
-use common::problem::ProblemDetails;
+use common::version::NEWEST;
 use common::{Money, Problem, ReservationId, ShowId, UserId, clock};
 use domain::exchange::{ExchangeCommand, TradeIn, appraise, new_total};
 use domain::{
-    CashFlow, Command, Contact, Decision, Event, ReservationStatus, Reserve, SeatSelection, Show, decide,
+    Aggregate, CashFlow, Contact, Decision, Event, Obstacle, Refusal, ReservationStatus, Reserve, Sales,
+    SeatSelection, Show, ShowCommand,
 };
-use engine::leaders::{CommandResult, LeaderError, ShowHandle};
+use engine::leaders::{CommandResult, Handle, LeaderError};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::box_office::shifts::{check_cash, is_paid_in_cash};
 use crate::runtime::app::App;
-use crate::runtime::commands::{CallerContext, DryRun, RequestOrigin, mark_replayed, with_show_headers};
+use crate::runtime::commands::{
+    CallerContext, DryRun, RequestOrigin, mark_replayed, require_show, with_show_headers,
+};
 use crate::runtime::forward::{self, Call, Refused};
 use crate::runtime::origin::is_public;
-use crate::sales::access::load_authorized;
-use crate::sales::payments::saga;
+use crate::runtime::sagas;
+use crate::sales::access::{load_authorized, read_with_seats};
 use crate::sales::reservations::reference;
 use crate::sales::reservations::requests::{MAX_SEATS, WantedSeat, wanted};
+use crate::sales::till::{check_cash, is_paid_in_cash};
 
 #[derive(Debug, Deserialize, Serialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -61,23 +64,23 @@ pub struct ExchangeView {
 }
 
 impl ExchangeView {
-    /// `events` start an exchange. In a dry run, they are not part of `show`.
-    fn of(show: &Show, events: &[Event]) -> Option<Self> {
+    /// `events` start an exchange. In a dry run, they are not part of `sales`.
+    fn of(sales: &Sales, events: &[Event]) -> Option<Self> {
         let (id, trade_in) = events.iter().find_map(|event| match event {
             Event::ExchangeStarted { reservation, trade_in } => Some((reservation, trade_in)),
             _ => None,
         })?;
-        let reservation = show.reservations.get(id);
-        let total = reservation.map_or_else(|| new_total(show, events), |new| new.total_minor());
+        let reservation = sales.reservations.get(id);
+        let total = reservation.map_or_else(|| new_total(sales, events), |new| new.total_minor());
         let difference = total - trade_in.credit.amount;
         Some(Self {
             reservation_id: reservation.map(|new| new.id),
             status: reservation.map(|new| new.status),
-            total: show.plan.money(total),
+            total: sales.money(total),
             credit: trade_in.credit,
-            fee: show.plan.money(trade_in.fee),
-            due: show.plan.money(difference.max(0)),
-            refund: show.plan.money((-difference).max(0)),
+            fee: sales.money(trade_in.fee),
+            due: sales.money(difference.max(0)),
+            refund: sales.money((-difference).max(0)),
         })
     }
 }
@@ -98,10 +101,8 @@ impl ExchangeView {
     request_body = NewExchange,
     responses(
         (status = 200, description = "The exchange", body = ExchangeView),
-        (status = 403, description = "`forbidden`: your roles do not allow you to reserve seats",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 409, description = "`refund-window-closed`, `wrong-state`, `no-open-shift`, `not-on-sale`, `seats-unavailable`, `single-seat-gap` and `companion-alone` with `seats`, `category-not-offered`, `seat-limit`, `category-limit` and `address-limit` with `limit`, `hold-limit` with `until`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 403, description = "`forbidden`: your roles do not allow you to reserve seats"),
+        (status = 409, description = "`refund-window-closed`, `wrong-state`, `no-open-shift`, `not-on-sale`, `seats-unavailable`, `single-seat-gap` and `companion-alone` with `seats`, `category-not-offered`, `seat-limit`, `category-limit` and `address-limit` with `limit`, `hold-limit` with `until`"),
     )
 )]
 pub async fn exchange(
@@ -128,16 +129,10 @@ pub async fn exchange(
     if is_own && !authorized.may_here("reservation", "create") {
         return Err(Problem::forbidden());
     }
-    let trade_in = handle.read(|show| {
-        appraise(
-            show,
-            id,
-            body.old_seats.as_deref(),
-            authorized.user(),
-            authorized.by_role(),
-            clock::now(),
-            app.view.version(),
-        )
+    let (by, by_role) = (authorized.user(), authorized.by_role());
+    let trade_in = read_with_seats(&handle, |_, show| {
+        let show = show.ok_or(Refusal::WrongState(Obstacle::NotExchangeable))?;
+        appraise(show, id, body.old_seats.as_deref(), by, by_role, clock::now(), app.view.version())
     });
     // The difference may be refunded from the drawer.
     if let Ok(TradeIn { by_staff: true, cinema, by, .. }) = trade_in
@@ -158,7 +153,10 @@ pub async fn exchange(
         key,
     };
     // Also after a refusal, because the request may repeat an exchange that is complete.
-    match (forward::call(&app, body.show_id.unwrap_or(id.show()), &call).await?, trade_in) {
+    match (
+        forward::call(&app, body.show_id.unwrap_or(ShowId::unchecked(id.journal())), &call).await?,
+        trade_in,
+    ) {
         (Ok(Started { view, repeated }), _) => {
             let response = with_show_headers(&handle, Json(view));
             Ok(if repeated { mark_replayed(response) } else { response })
@@ -192,7 +190,7 @@ pub struct Started {
 }
 
 impl StartExchange {
-    async fn command(&self, app: &App, handle: &ShowHandle) -> Command {
+    async fn command(&self, app: &App, handle: &Handle<Show>) -> ShowCommand {
         let (show, starts_at) = handle.read(|show| (show.id(), show.plan.facts.starts_at));
         let id = ReservationId::new(show, clock::now(), rand::random());
         let sealed = (self.contact.as_ref(), self.details.as_ref());
@@ -221,17 +219,23 @@ impl StartExchange {
             by_staff,
             or_for_guest: None,
         };
-        Command::Exchange(Box::new(ExchangeCommand::Start { reserve, trade_in: self.trade_in.clone() }))
+        ShowCommand::Exchange(Box::new(ExchangeCommand::Start { reserve, trade_in: self.trade_in.clone() }))
     }
 }
 
 impl Call for StartExchange {
     const NAME: &'static str = "exchange.start";
+    type Id = ShowId;
     type Reply = Result<Started, Refused>;
 
     async fn run(&self, app: &App, show: ShowId) -> Result<Self::Reply, LeaderError> {
         let no_event = || LeaderError::Broken("an exchange left no event".into());
-        let handle = app.engine.leaders.get(show).await?;
+        // Its errors redirect the caller, and are no reply.
+        app.engine.leaders.journal(show.into()).await?;
+        let handle = match require_show(app, show.into()).await {
+            Ok(handle) => handle,
+            Err(problem) => return Ok(Err(problem.into())),
+        };
         let command = self.command(app, &handle).await;
         let operation = format!("POST /v1/reservations/{}/exchange", self.old);
         let request = self
@@ -239,16 +243,16 @@ impl Call for StartExchange {
             .request(command, self.key.as_deref(), &operation, &(&self.seats, &self.old_seats))
             .map_err(|problem| LeaderError::Broken(problem.detail))?;
         let (view, repeated) = if self.key.is_none() {
-            match handle.read(|show| decide(show, &request, clock::now())) {
-                Decision::Do(events) => (handle.read(|show| ExchangeView::of(show, &events)), false),
+            match handle.read(|show| show.decide_request(&request, clock::now(), NEWEST)) {
+                Decision::Do(events) => (handle.read(|show| ExchangeView::of(&show.sales, &events)), false),
                 Decision::Refuse(refusal) => return Ok(Err(handle.if_current(refusal).await.into())),
                 Decision::Already | Decision::Repeat { .. } => return Err(no_event()),
             }
         } else {
             match app.engine.leaders.execute(show, request).await? {
                 (handle, CommandResult::Done { group, repeated }) => {
-                    saga::settle_started(app, &handle, &group.events).await;
-                    (handle.read(|show| ExchangeView::of(show, &group.events)), repeated)
+                    sagas::follow_up(app, &handle, &group, repeated).await;
+                    (handle.read(|show| ExchangeView::of(&show.sales, &group.events)), repeated)
                 }
                 (_, CommandResult::Refused { refusal, .. }) => return Ok(Err(Problem::from(refusal).into())),
                 (_, CommandResult::Already) => return Err(no_event()),

@@ -3,29 +3,19 @@
 mod http;
 #[cfg(test)]
 mod tests;
-mod transfer;
 
 use common::authz::Permission;
-use common::routes;
-use domain::exchange::{PutBack, Take};
-use utoipa_axum::router::OpenApiRouter;
 
 use self::http::StartExchange;
-pub use self::transfer::OldTickets;
-use crate::runtime::app::App;
-use crate::runtime::feature::Feature;
+use crate::runtime::feature::{Feature, router};
 use crate::runtime::forward::route;
 
 pub const FEATURE: Feature = Feature {
-    routes,
+    routes: router![[http::exchange]],
     permissions: PERMISSIONS,
-    calls: &[route::<StartExchange>(), route::<Take>(), route::<PutBack>()],
+    calls: &[route::<StartExchange>()],
     ..Feature::NONE
 };
 
 const PERMISSIONS: &[(&str, &str, Permission)] =
     &[("POST", "/v1/reservations/{id}/exchange", Permission::OwnerOr("reservation", "cancel"))];
-
-fn routes() -> OpenApiRouter<App> {
-    OpenApiRouter::new().routes(routes!(http::exchange))
-}

@@ -1,12 +1,13 @@
 //! Exchanges through the API, with both shows in one process.
 
-use common::{ReservationId, ShowId, clock};
+use common::{JournalId, ReservationId, ShowId, clock};
 use domain::exchange::payment_id;
-use domain::{Command, Method, StartPayment};
+use domain::work::Job;
+use domain::{CommandRequest, Method, SalesCommand, StartPayment};
 use serde_json::{Value, json};
 use tokio_util::sync::CancellationToken;
 
-use crate::sales::payments::saga;
+use crate::sales::reconciler;
 use crate::testing::box_office::{BoxOffice, named};
 use crate::testing::{Answer, wait_until};
 
@@ -89,13 +90,18 @@ async fn an_exchange_completes_after_its_request_was_lost() {
     // The difference is committed, and no request continues.
     let id = common::PaymentId::new(show, clock::now(), 1);
     let cash = StartPayment { id, reservation, method: Method::Cash, token: None, limit: None, chance: 2 };
-    let (handle, _) = saga::execute(app, show, Command::StartPayment(cash)).await.unwrap();
+    let (handle, _) = app
+        .engine
+        .leaders
+        .execute(JournalId::from(show), CommandRequest::new(SalesCommand::StartPayment(cash)))
+        .await
+        .unwrap();
     assert_eq!(ann.get(&old).await.body["status"], "paid");
 
     // The reconciler's step, twice as after a change of leader.
-    let pending = handle.read(|show| show.payments.get(&payment_id(reservation)).unwrap().to_owned());
+    let pending = handle.read(|sales| sales.payments.get(&payment_id(reservation)).unwrap().to_owned());
     for _ in 0..2 {
-        saga::settle(app, &handle, &pending, clock::now()).await.unwrap();
+        assert!(reconciler::settle(app, pending.id.journal(), Job::Payment(pending.id), clock::now()).await);
         assert_eq!(ann.get(&old).await.body["status"], "canceled");
         assert_eq!(ann.get(&format!("/v1/reservations/{reservation}")).await.body["status"], "paid");
     }

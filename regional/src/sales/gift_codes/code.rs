@@ -1,7 +1,7 @@
 //! The text of a code: 80 bits in Crockford's base 32, such as `7GQM-2XKD-9TBA-4WZE`.
 
-use common::ShowId;
-use domain::book::CodeDigest;
+use common::BookId;
+use domain::gift_book::CodeDigest;
 
 const SYMBOLS: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 const LENGTH: usize = 16;
@@ -13,7 +13,7 @@ pub struct Code([u8; LENGTH]);
 impl Code {
     /// A random code whose digest is marked for this book, which takes 1,024 attempts on average. That leaves 70 bits to
     /// guess, but a search for a digest's preimage still has to hash 2^80 codes.
-    pub fn generate(book: ShowId) -> Self {
+    pub fn generate(book: BookId) -> Self {
         loop {
             let code = Self::random();
             if code.digest(book).is_marked() {
@@ -42,7 +42,7 @@ impl Code {
     }
 
     /// Differs between books, so that one search for a preimage cannot cover several.
-    pub fn digest(&self, book: ShowId) -> CodeDigest {
+    pub fn digest(&self, book: BookId) -> CodeDigest {
         CodeDigest(crate::runtime::commands::digest(&[book.0.as_bytes(), &self.0]))
     }
 

@@ -2,39 +2,25 @@
 //!
 //! A code whose digest is marked for a book is looked up there; a wrong one is marked for one book in 1,024. Codes of
 //! release 2 have no mark, so each process asks each book once for the prefixes of their digests.
-//!
-//! Invariant: only release 2 issues unmarked codes, and it no longer runs at platform version 3. So what a process has
-//! learned of them stays complete, and a card is found from the moment of its issue.
 
-use std::collections::HashMap;
-use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use common::{CinemaId, Problem, ShowId};
-use domain::book::{CodeDigest, GiftCode};
+use common::{BookId, CinemaId, Problem};
+use domain::gift_book::{CodeDigest, GiftCode};
 use engine::leaders::LeaderError;
 use futures::StreamExt;
-use tokio::sync::OnceCell;
 
-use super::calls::{self, BookCall};
+use super::calls;
 use super::code::Code;
 use crate::catalogue::cinemas;
+use crate::legacy::gift_cards::may_have_unmarked;
 use crate::runtime::app::App;
 use crate::runtime::forward;
+use crate::runtime::sagas::book::BookCall;
 
 const CALLS_AT_ONCE: usize = 16;
 /// For all books together. What the search has learned by then serves the next one.
 const TIMEOUT: Duration = Duration::from_secs(8);
-
-/// By book, the result of `Book::unmarked_cards`.
-#[derive(Default)]
-pub struct UnmarkedCards(Mutex<HashMap<ShowId, Arc<OnceCell<Vec<u32>>>>>);
-
-impl UnmarkedCards {
-    fn of(&self, book: ShowId) -> Arc<OnceCell<Vec<u32>>> {
-        self.0.lock().expect("no code panics while holding it").entry(book).or_default().clone()
-    }
-}
 
 /// The card with this code, if another cinema of this one's company has issued it. Fails if no book has it, and one that
 /// may have it cannot be reached.
@@ -53,7 +39,7 @@ pub async fn card(app: &App, cinema: CinemaId, code: &Code) -> Result<Option<Gif
     Ok(found.map_err(calls::unavailable)??.filter(GiftCode::is_card))
 }
 
-async fn search(app: &App, rounds: [Vec<(ShowId, CodeDigest)>; 2]) -> Result<Option<GiftCode>, Problem> {
+async fn search(app: &App, rounds: [Vec<(BookId, CodeDigest)>; 2]) -> Result<Option<GiftCode>, Problem> {
     let mut failure = None;
     for books in rounds {
         let asked: Vec<_> = books.into_iter().map(|(book, digest)| ask(app, book, digest)).collect();
@@ -61,7 +47,7 @@ async fn search(app: &App, rounds: [Vec<(ShowId, CodeDigest)>; 2]) -> Result<Opt
         while let Some(reply) = replies.next().await {
             match reply {
                 Ok(Some(found)) => return Ok(Some(found)),
-                Ok(None) | Err(LeaderError::NoShow) => {}
+                Ok(None) | Err(LeaderError::NoJournal) => {}
                 Err(error) => failure = Some(error),
             }
         }
@@ -69,26 +55,9 @@ async fn search(app: &App, rounds: [Vec<(ShowId, CodeDigest)>; 2]) -> Result<Opt
     failure.map_or(Ok(None), |error| Err(calls::unavailable(error)))
 }
 
-async fn ask(app: &App, book: ShowId, digest: CodeDigest) -> Result<Option<GiftCode>, LeaderError> {
+async fn ask(app: &App, book: BookId, digest: CodeDigest) -> Result<Option<GiftCode>, LeaderError> {
     if !digest.is_marked() && !may_have_unmarked(app, book, digest).await? {
         return Ok(None);
     }
     Ok(forward::call(app, book, &BookCall::FindCode(digest)).await?.codes.pop())
-}
-
-async fn may_have_unmarked(app: &App, book: ShowId, digest: CodeDigest) -> Result<bool, LeaderError> {
-    // A copy of the registry that has version 3 has all books of release 2.
-    if app.view.show(book).is_none() {
-        return Ok(false);
-    }
-    let known = app.state::<UnmarkedCards>().of(book);
-    let prefixes = known.get_or_try_init(|| unmarked_cards(app, book)).await?;
-    Ok(prefixes.binary_search(&digest.prefix()).is_ok())
-}
-
-async fn unmarked_cards(app: &App, book: ShowId) -> Result<Vec<u32>, LeaderError> {
-    match forward::call(app, book, &BookCall::UnmarkedCards).await {
-        Err(LeaderError::NoShow) => Ok(Vec::new()),
-        reply => Ok(reply?.unmarked_cards),
-    }
 }

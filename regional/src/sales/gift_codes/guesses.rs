@@ -9,7 +9,7 @@ use std::net::IpAddr;
 use std::sync::{Mutex, PoisonError};
 
 use common::{CompanyId, Problem, UserId};
-use domain::book::CodeDigest;
+use domain::gift_book::CodeDigest;
 use jiff::Timestamp;
 
 use crate::runtime::origin::{is_public, subscriber};

@@ -4,25 +4,25 @@ use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use common::authz::Authorized;
 use common::http::{Json, Page, Paging, Path, Query, RequiredIdempotencyKey};
-use common::problem::ProblemDetails;
 use common::{Amount, CinemaId, GiftCodeId, Problem, clock};
-use domain::book::{BookCommand, Issue, PaidWith, Worth};
+use domain::gift_book::{BookCommand, Issue, PaidWith, Worth};
 use domain::vouchers::{Discount, DiscountType};
 use domain::{CashFlow, Refusal};
 use http::StatusCode;
 use jiff::Timestamp;
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use utoipa::ToSchema;
 
-use super::calls::{self, BookCall};
+use super::calls;
 use super::code::Code;
 use super::lookup;
 use super::view::GiftCodeView;
-use crate::box_office::shifts::{GiftCardLimit, check_cash};
 use crate::catalogue::cinemas::{self, model::Cinema};
 use crate::runtime::app::App;
 use crate::runtime::commands::{CallerContext, RequestOrigin, mark_replayed};
 use crate::runtime::forward;
+use crate::runtime::sagas::book::BookCall;
+use crate::sales::till::{GiftCardLimit, check_cash};
 
 const MAX_USES: u32 = 100_000;
 
@@ -47,13 +47,12 @@ pub(super) struct NewGiftCard {
     request_body = NewGiftCard,
     responses(
         (status = 201, description = "The card with its code", body = GiftCodeView),
-        (status = 409, description = "`no-open-shift`, `cash-not-accepted`", body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`no-open-shift`, `cash-not-accepted`"),
     )
 )]
 pub(super) async fn issue_card(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(cinema): Path<CinemaId>,
     RequiredIdempotencyKey(key): RequiredIdempotencyKey,
     Json(NewGiftCard { amount, paid_with }): Json<NewGiftCard>,
@@ -64,7 +63,7 @@ pub(super) async fn issue_card(
     let Some(amount) = amount.minor(currency).filter(|amount| (1..=highest).contains(amount)) else {
         return Err(Problem::invalid("amount", format!("must be 1 to {highest} minor units of {currency}")));
     };
-    issue(&app, &authorized, origin, &key, cinema, Worth::GiftCard { amount, paid_with }).await
+    issue(&app, &caller, &key, cinema, Worth::GiftCard { amount, paid_with }).await
 }
 
 #[derive(Deserialize, ToSchema)]
@@ -97,8 +96,7 @@ pub(super) struct NewVoucher {
 )]
 pub(super) async fn issue_voucher(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(cinema): Path<CinemaId>,
     RequiredIdempotencyKey(key): RequiredIdempotencyKey,
     Json(NewVoucher { discount, uses, valid_from, valid_until }): Json<NewVoucher>,
@@ -124,13 +122,12 @@ pub(super) async fn issue_voucher(
         return Err(Problem::invalid("valid_until", "must be in the future, and after `valid_from`"));
     }
     let worth = Worth::Voucher { discount, uses, valid_from, valid_until };
-    issue(&app, &authorized, origin, &key, cinema, worth).await
+    issue(&app, &caller, &key, cinema, worth).await
 }
 
 async fn issue(
     app: &App,
-    authorized: &Authorized,
-    origin: RequestOrigin,
+    caller: &CallerContext,
     key: &str,
     cinema: Cinema,
     worth: Worth,
@@ -140,19 +137,18 @@ async fn issue(
     let currency = cinema.currency;
 
     let (id, code) = (GiftCodeId::new(book, clock::now(), rand::random()), Code::generate(book));
-    let from = origin.address.map(|address| address.to_string());
-    let key = CallerContext::new(authorized, origin, true).key(key, "issue", &worth)?;
+    let key = caller.key(key, "issue", &worth)?;
     // A repeated sale moves no money, so it also succeeds after the shift, and under a lower limit.
     if let Worth::GiftCard { amount, paid_with } = worth
         && calls::codes(app, book, &BookCall::FindIssue(key)).await?.is_empty()
     {
         GiftCardLimit::of(app, &cinema).await?.check("amount", amount)?;
         if matches!(paid_with, PaidWith::Cash) {
-            check_cash(app, cinema.id, authorized.user(), CashFlow::In).await?;
+            check_cash(app, cinema.id, caller.by, CashFlow::In).await?;
         }
     }
     let command = BookCommand::Issue(Issue { id, digest: code.digest(book), key, currency, worth });
-    let call = BookCall::Execute { command, by: authorized.user(), from };
+    let call = calls::of_staff(command, caller);
     let issued = forward::call(app, book, &call).await?.codes.pop().ok_or(Refusal::KeyReused)?;
     let mut view = GiftCodeView::from(issued);
     view.code = Some(code.reveal());
@@ -182,14 +178,6 @@ pub(super) async fn list(
     Ok(Json(Page::of(views, limit, |view| view.id.to_string())))
 }
 
-#[derive(Deserialize, Serialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct EnteredCode {
-    /// Case, spaces and hyphens do not matter.
-    #[schema(max_length = 255, example = "7GQM-2XKD-9TBA-4WZE")]
-    pub code: String,
-}
-
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct CodeLookup {
@@ -208,7 +196,7 @@ pub(super) struct CodeLookup {
     request_body = CodeLookup,
     responses(
         (status = 200, description = "The card or voucher", body = GiftCodeView),
-        (status = 404, description = "`gift-code-unusable`", body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 404, description = "`gift-code-unusable`"),
     )
 )]
 pub(super) async fn look_up(
@@ -231,12 +219,10 @@ pub(super) async fn look_up(
 )]
 pub(super) async fn block(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(id): Path<GiftCodeId>,
 ) -> Result<Json<GiftCodeView>, Problem> {
-    let from = origin.address.map(|address| address.to_string());
-    let call = BookCall::Execute { command: BookCommand::Block { id }, by: authorized.user(), from };
-    let blocked = calls::codes(&app, id.show(), &call).await?.pop();
+    let call = calls::of_staff(BookCommand::Block { id }, &caller);
+    let blocked = calls::codes(&app, id.book(), &call).await?.pop();
     blocked.map(|code| Json(code.into())).ok_or_else(|| Problem::not_found("gift code"))
 }

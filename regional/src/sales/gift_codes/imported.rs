@@ -9,10 +9,9 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use common::authz::Authorized;
-use common::{CinemaId, GiftCodeId, Problem, ShowId, clock};
-use domain::book::{Book, BookCommand, CodeDigest, GiftCode};
-use domain::imports::{CardImport, OldCard};
-use domain::{Command, versions};
+use common::{BookId, CinemaId, GiftCodeId, Problem, clock};
+use domain::gift_book::{BookCommand, CardImport, CodeDigest, GiftBookCommand, GiftCode, OldCard};
+use domain::{GiftBook, versions};
 use engine::leaders::{CommandResult, LeaderError};
 use futures::StreamExt;
 use serde::{Deserialize, Serialize};
@@ -51,7 +50,7 @@ impl OldCode {
         &self.0
     }
 
-    fn digest(&self, book: ShowId) -> CodeDigest {
+    fn digest(&self, book: BookId) -> CodeDigest {
         CodeDigest(digest(&[book.0.as_bytes(), b"imported", self.0.as_bytes()]))
     }
 }
@@ -88,28 +87,26 @@ pub(super) struct ImportedReply {
 
 impl Call for ImportedCall {
     const NAME: &'static str = "imported-cards";
+    type Id = BookId;
     type Reply = ImportedReply;
 
-    async fn run(&self, app: &App, journal: ShowId) -> Result<ImportedReply, LeaderError> {
+    async fn run(&self, app: &App, journal: BookId) -> Result<ImportedReply, LeaderError> {
         let handle = if let Self::Compare { cards, caller: Some(caller) } = self {
-            let request = caller.request(Command::ImportCards(cards.clone()), None, "", &());
-            let request = request.map_err(|problem| LeaderError::Broken(problem.detail))?;
+            let request = caller.unkeyed(GiftBookCommand::Import(cards.clone()));
             let (handle, result) = app.engine.leaders.execute(journal, request).await?;
             if matches!(result, CommandResult::Refused { .. }) {
                 return Err(LeaderError::Unavailable("the platform version is not known yet".into()));
             }
             handle
         } else {
-            let handle = app.engine.leaders.get(journal).await?;
-            handle.prove_current().await?;
-            handle
+            forward::current(app, journal).await?
         };
-        handle.read(|state| state.book.as_deref().map(|book| self.reply(book))).ok_or(LeaderError::NoShow)
+        Ok(handle.read(|book| self.reply(book)))
     }
 }
 
 impl ImportedCall {
-    fn reply(&self, book: &Book) -> ImportedReply {
+    fn reply(&self, book: &GiftBook) -> ImportedReply {
         let mut reply =
             ImportedReply { has_cards: book.imported_digests().next().is_some(), ..Default::default() };
         match self {
@@ -123,9 +120,15 @@ impl ImportedCall {
     }
 
     /// A cinema without a book answers like an empty one.
-    async fn send(&self, app: &App, book: ShowId) -> Result<ImportedReply, LeaderError> {
+    async fn send(&self, app: &App, book: BookId) -> Result<ImportedReply, LeaderError> {
         match forward::call(app, book, self).await {
-            Err(LeaderError::NoShow) => Ok(self.reply(&Book::default())),
+            Err(LeaderError::NoJournal) => {
+                let cards = if let Self::Compare { cards, .. } = self { &cards[..] } else { &[] };
+                Ok(ImportedReply {
+                    compared: cards.iter().map(OldCard::first_import).collect(),
+                    ..Default::default()
+                })
+            }
             reply => reply,
         }
     }
@@ -135,17 +138,17 @@ type Remembered = Arc<tokio::sync::Mutex<Option<(Instant, Vec<u32>)>>>;
 
 /// By book, the prefixes of the digests of its imported cards.
 #[derive(Default)]
-pub(super) struct Prefixes(Mutex<HashMap<ShowId, Remembered>>);
+pub(super) struct Prefixes(Mutex<HashMap<BookId, Remembered>>);
 
 impl Prefixes {
-    fn of(&self, book: ShowId) -> Remembered {
+    fn of(&self, book: BookId) -> Remembered {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).entry(book).or_default().clone()
     }
 }
 
 /// Like [`ImportedCall::Find`], but asks the book only if it may have the card.
-async fn find_in_other(app: &App, book: ShowId, digest: CodeDigest) -> Result<ImportedReply, LeaderError> {
-    if app.view.show(book).is_none() {
+async fn find_in_other(app: &App, book: BookId, digest: CodeDigest) -> Result<ImportedReply, LeaderError> {
+    if app.view.journal(book.into()).is_none() {
         return Ok(ImportedReply::default());
     }
     let remembered = app.state::<Prefixes>().of(book);
@@ -217,7 +220,7 @@ pub(super) async fn search(
 
 async fn compare_in(
     app: &App,
-    (cinema, book): (&Cinema, ShowId),
+    (cinema, book): (&Cinema, BookId),
     cards: &[&ListedCard],
     caller: Option<&CallerContext>,
 ) -> Result<Vec<CardImport>, LeaderError> {
@@ -249,7 +252,7 @@ pub async fn compare(
     let mut compared: Vec<Option<CardImport>> = own.into_iter().map(Some).collect();
     for other in cinemas::of_company(app, cinema.company_id).await? {
         let book = other.book();
-        if other == cinema.id || app.view.show(book).is_none() {
+        if other == cinema.id || app.view.journal(book.into()).is_none() {
             continue;
         }
         let any = ImportedCall::Compare { cards: Vec::new(), caller: None };
@@ -288,12 +291,11 @@ pub async fn import(
 }
 
 /// The card of this book with the listed code and PIN.
-pub async fn find(app: &App, book: ShowId, card: &ListedCard) -> Result<Option<GiftCode>, Problem> {
+pub async fn find(app: &App, book: BookId, card: &ListedCard) -> Result<Option<GiftCode>, Problem> {
     Ok(ImportedCall::Find(card.typed.digest(book)).send(app, book).await.map_err(calls::unavailable)?.found)
 }
 
 pub async fn block(app: &App, id: GiftCodeId, caller: &CallerContext) -> Result<(), Problem> {
-    let from = caller.origin().address.map(|address| address.to_string());
-    let call = calls::BookCall::Execute { command: BookCommand::Block { id }, by: caller.by, from };
-    calls::codes(app, id.show(), &call).await.map(drop)
+    let call = calls::of_staff(BookCommand::Block { id }, caller);
+    calls::codes(app, id.book(), &call).await.map(drop)
 }

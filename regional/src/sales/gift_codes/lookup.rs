@@ -6,17 +6,18 @@ use std::sync::{Mutex, MutexGuard};
 
 use common::authz::Authorized;
 use common::{CinemaId, Problem, UserId, clock};
-use domain::Key;
-use domain::book::GiftCode;
-use engine::leaders::ShowHandle;
+use domain::gift_book::GiftCode;
+use domain::{Aggregate, Key, Sales};
+use engine::leaders::Handle;
 use http::StatusCode;
 
-use super::calls::{self, BookCall};
+use super::calls;
 use super::code::Code;
 use super::company;
 use super::imported::{self, OldCode, Search};
 use crate::catalogue::cinemas;
 use crate::runtime::app::App;
+use crate::runtime::sagas::book::BookCall;
 
 const MISSES_PER_MINUTE: u32 = 10;
 
@@ -62,7 +63,7 @@ pub async fn usable(
 ) -> Result<GiftCode, Problem> {
     let found = find(app, caller, cinema, text).await?;
     let is_accepted = match found {
-        Some(code) if code.id.show() != cinema.book() => {
+        Some(code) if code.id.book() != cinema.book() => {
             cinemas::find(app, cinema).await?.currency == code.currency
         }
         _ => true,
@@ -70,31 +71,24 @@ pub async fn usable(
     or_miss(app, caller.0, found.filter(|code| is_accepted && code.is_usable(clock::now())))
 }
 
-/// As [`usable`], for a command to a show. A retry also finds the code that its first attempt has used up.
-pub async fn for_show(
+/// As [`usable`], for a command about an order. A retry also finds the code that its first attempt has used up.
+pub async fn for_order(
     app: &App,
     caller: Caller<'_>,
-    show: &ShowHandle,
+    handle: &Handle<Sales>,
     text: &str,
     key: Key,
 ) -> Result<GiftCode, Problem> {
-    let (cinema, currency) = show.read(|show| (show.plan.facts.cinema, show.plan.facts.currency));
+    let (cinema, currency) = handle.read(|sales| (sales.heading.cinema, sales.heading.currency));
     let accepts = |code: &GiftCode| {
-        (code.currency == currency && code.is_usable(clock::now()))
-            || show.read(|show| show.has_executed(key))
+        (code.currency == currency && code.is_usable(clock::now())) || has_executed(handle, key)
     };
     or_miss(app, caller.0, find(app, caller, cinema, text).await?.filter(accepts))
 }
 
-pub async fn card_for_show(
-    app: &App,
-    caller: Caller<'_>,
-    show: &ShowHandle,
-    text: &str,
-    key: Key,
-) -> Result<GiftCode, Problem> {
-    let found = for_show(app, caller, show, text, key).await?;
-    if found.is_card() { Ok(found) } else { Err(unusable()) }
+/// Whether a request is a retry.
+pub fn has_executed(handle: &Handle<Sales>, key: Key) -> bool {
+    handle.read_journal(|state| state.head().has_executed(key))
 }
 
 /// A card or voucher of this cinema, or a card of another cinema of its company.

@@ -1,6 +1,6 @@
 //! Reads the order of a gift card that was bought online, from the leader of its business day.
 
-use common::{ReservationId, ShowId, UserId};
+use common::{DayId, ReservationId, UserId};
 use domain::ReservationStatus;
 use domain::gift_orders::GiftOrder;
 use engine::leaders::LeaderError;
@@ -22,19 +22,18 @@ pub struct FoundOrder {
 
 impl Call for FindOrder {
     const NAME: &'static str = "gift-order";
+    type Id = DayId;
     type Reply = Option<FoundOrder>;
 
-    async fn run(&self, app: &App, journal: ShowId) -> Result<Self::Reply, LeaderError> {
-        let handle = app.engine.leaders.get(journal).await?;
-        handle.prove_current().await?;
-        Ok(handle.read(|day| {
-            let order = day.reservations.get(&self.0)?;
-            let (gift, has_dispute) = (day.gift_order(&order)?.clone(), day.has_dispute(&order));
+    async fn run(&self, app: &App, journal: DayId) -> Result<Self::Reply, LeaderError> {
+        Ok(forward::current(app, journal).await?.read(|day| {
+            let order = day.sales.reservations.get(&self.0)?;
+            let (gift, has_dispute) = (day.gift_order(&order)?.clone(), day.sales.has_dispute(&order));
             Some(FoundOrder { gift, status: order.status, buyer: order.customer?, has_dispute })
         }))
     }
 }
 
 pub async fn find(app: &App, id: ReservationId) -> Result<Option<FoundOrder>, LeaderError> {
-    forward::call(app, id.show(), &FindOrder(id)).await
+    forward::call(app, DayId::unchecked(id.journal()), &FindOrder(id)).await
 }

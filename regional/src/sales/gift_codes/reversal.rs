@@ -1,19 +1,18 @@
 //! Takes back the sale of a gift card.
 
 use axum::extract::State;
-use common::authz::Authorized;
 use common::http::{Json, Path};
-use common::problem::ProblemDetails;
 use common::{GiftCodeId, Problem};
 use domain::CashFlow;
-use domain::book::{BookCommand, BookEvent, GiftCode, PaidWith};
+use domain::gift_book::{BookCommand, BookEvent, GiftCode, PaidWith};
 
-use super::calls::{self, BookCall, BookReply};
+use super::calls;
 use super::view::GiftCodeView;
-use crate::box_office::shifts::check_cash;
 use crate::runtime::app::App;
-use crate::runtime::commands::RequestOrigin;
+use crate::runtime::commands::CallerContext;
 use crate::runtime::forward;
+use crate::runtime::sagas::book::{BookCall, BookReply};
+use crate::sales::till::check_cash;
 
 /// Reverse the sale of a gift card
 ///
@@ -25,20 +24,18 @@ use crate::runtime::forward;
     params(("id" = GiftCodeId, Path)),
     responses(
         (status = 200, description = "The empty card", body = GiftCodeView),
-        (status = 409, description = "`no-open-shift`. `wrong-state`: the card was used, imported or paid in two ways, or it is a voucher",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`no-open-shift`. `wrong-state`: the card was used, imported or paid in two ways, or it is a voucher"),
     )
 )]
 pub(super) async fn reverse(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(id): Path<GiftCodeId>,
 ) -> Result<Json<GiftCodeView>, Problem> {
     app.require_version(domain::versions::MONEY)?;
-    let (book, by) = (id.show(), authorized.user());
+    let (book, by) = (id.book(), caller.by);
     let found = match forward::call(&app, book, &BookCall::FindById(id)).await {
-        Err(engine::leaders::LeaderError::NoShow) => BookReply::default(),
+        Err(engine::leaders::LeaderError::NoJournal) => BookReply::default(),
         found => found.map_err(calls::unavailable)?,
     };
     let (card, cinema) =
@@ -66,8 +63,7 @@ pub(super) async fn reverse(
             return Err(domain::Refusal::WrongState(domain::Obstacle::Disputed).into());
         }
     }
-    let from = origin.address.map(|address| address.to_string());
-    let call = BookCall::Execute { command: BookCommand::Reverse { id }, by, from };
+    let call = calls::of_staff(BookCommand::Reverse { id }, &caller);
     match calls::codes(&app, book, &call).await?.pop() {
         Some(card @ GiftCode { is_reversed: true, .. }) => Ok(Json(card.into())),
         _ => Err(Problem::wrong_state(

@@ -1,18 +1,19 @@
 mod company;
 
-use common::clock;
-use common::{CinemaId, Money, PaymentId, RedemptionId};
-use domain::Command;
-use domain::book::{BookCommand, Debit};
+use common::{CinemaId, JournalId, Money, PaymentId, RedemptionId, clock};
+use domain::gift_book::{BookCommand, Debit};
 use domain::vouchers::{Discount, DiscountType, VoucherCommand};
+use domain::work::Job;
+use domain::{CommandRequest, SalesCommand, ShowCommand};
 use engine::testing::{owned_by, show_with};
 use jiff::SignedDuration;
 use serde_json::{Value, json};
 
-use super::{calls, redemptions};
-use crate::sales::payments::saga;
+use crate::runtime::forward;
+use crate::runtime::sagas::book::BookCall;
+use crate::sales::reconciler;
 use crate::testing::Answer;
-use crate::testing::box_office::{BoxOffice, Caller, named};
+use crate::testing::box_office::{BoxOffice, Caller};
 
 async fn new_cinema(office: &BoxOffice) -> CinemaId {
     changed_cinema(office, json!({})).await
@@ -141,14 +142,22 @@ async fn a_payment_whose_request_was_lost_is_canceled_for_good() {
         limit: None,
         chance: 1,
     };
-    let (handle, _) = saga::execute(app, office.show, Command::StartPayment(start)).await.unwrap();
-    let payment = handle.read(|show| show.payments.get(&id).unwrap().to_owned());
-    saga::settle(app, &handle, &payment, clock::now()).await.unwrap();
-    assert_eq!(handle.read(|show| show.payments[&id].status), domain::PaymentStatus::Failed);
+    let (handle, _) = app
+        .engine
+        .leaders
+        .execute(JournalId::from(office.show), CommandRequest::new(SalesCommand::StartPayment(start)))
+        .await
+        .unwrap();
+    let payment = handle.read(|sales| sales.payments.get(&id).unwrap().to_owned());
+    assert!(reconciler::settle(app, payment.id.journal(), Job::Payment(payment.id), clock::now()).await);
+    assert_eq!(handle.read(|sales| sales.payments[&id].status), domain::PaymentStatus::Failed);
     let amount = Money::new(1000, "EUR".parse().unwrap());
     let late = BookCommand::Take { payment: id, card: issued.id().parse().unwrap(), amount };
     assert_eq!(
-        calls::execute(app, cinema.book(), late).await.unwrap().debit,
+        forward::call(app, cinema.book(), &BookCall::Execute { command: late, by: None, from: None })
+            .await
+            .unwrap()
+            .debit,
         Some(Debit::Voided { declined: false })
     );
 }
@@ -165,8 +174,18 @@ async fn uses_of_a_voucher_return_after_a_lost_request_and_after_a_cancellation(
     let id = RedemptionId::new(office.show, clock::now(), 1);
     let (reservation, voucher) = (held.id().parse().unwrap(), issued.id().parse().unwrap());
     let request = VoucherCommand::Request { id, reservation, voucher, discount };
-    saga::execute(app, office.show, Command::Voucher(request)).await.unwrap();
-    calls::execute(app, cinema.book(), BookCommand::Redeem { redemption: id, voucher }).await.unwrap();
+    app.engine
+        .leaders
+        .execute(office.show, CommandRequest::new(ShowCommand::Voucher(request)))
+        .await
+        .unwrap();
+    forward::call(
+        app,
+        cinema.book(),
+        &BookCall::Execute { command: BookCommand::Redeem { redemption: id, voucher }, by: None, from: None },
+    )
+    .await
+    .unwrap();
 
     let (path, body) = (format!("/v1/reservations/{reservation}/vouchers"), json!({"code": issued.code()}));
     for _ in 0..2 {
@@ -174,7 +193,7 @@ async fn uses_of_a_voucher_return_after_a_lost_request_and_after_a_cancellation(
     }
     assert_eq!(ann.send("POST", &path, "other", body).await.code(), "gift-code-unusable");
     let left_later = async || {
-        redemptions::settle(app, office.show, clock::now() + SignedDuration::from_mins(1)).await.unwrap();
+        reconciler::finish(app, office.show.into(), clock::now() + SignedDuration::from_mins(1)).await;
         look_up(&ann, cinema, &issued).await.body["voucher"]["uses_left"].clone()
     };
     assert_eq!(left_later().await, 1);
@@ -199,8 +218,15 @@ async fn the_value_of_a_free_card_never_becomes_cash() {
 
     // Release 2 lets this refund fail.
     let refund = canceled.body["refund"]["id"].as_str().unwrap().parse().unwrap();
-    let failure = Command::SettleRefund { refund, failed: Some("gift_card_unusable".into()) };
-    saga::execute(&office.region.app, office.show, failure).await.unwrap();
+    let failure = SalesCommand::SettleRefund { refund, failed: Some("gift_card_unusable".into()) };
+    office
+        .region
+        .app
+        .engine
+        .leaders
+        .execute(JournalId::from(office.show), CommandRequest::new(failure))
+        .await
+        .unwrap();
     assert_eq!(ann.get(&payment).await.body["owed"]["amount"], 2000);
     for body in [json!({"reason": "cash", "in_cash": true}), json!({"reason": "transfer"})] {
         assert_eq!(
@@ -237,7 +263,14 @@ async fn a_card_gets_money_back_if_the_order_becomes_too_cheap_to_charge_the_res
     assert_eq!(pay(&ann, "p", &held, &issued).await.body["amount"]["amount"], 970);
     let seats = vec![("A1".to_owned(), None)];
     let change = domain::ChangeSeats { reservation: held.id().parse().unwrap(), seats, by_staff: false };
-    saga::execute(&office.region.app, office.show, Command::ChangeSeats(change)).await.unwrap();
+    office
+        .region
+        .app
+        .engine
+        .leaders
+        .execute(office.show, CommandRequest::new(ShowCommand::ChangeSeats(change)))
+        .await
+        .unwrap();
     for _ in 0..2 {
         assert_eq!(ann.pay("rest", held.id(), "tok_ok").await.body["amount"]["amount"], 50);
     }
@@ -262,15 +295,15 @@ async fn a_voucher_follows_an_exchange_and_outlasts_a_canceled_show() {
     let quote = ann.send("POST", &format!("{old}/exchange?dry_run=true"), "q", seats.clone()).await.body;
     assert_eq!(quote["due"]["amount"], 0, "{quote}");
     assert_eq!(ann.send("POST", &format!("{old}/exchange"), "x", seats).await.body["status"], "paid");
-    redemptions::settle(app, office.show, jiff::Timestamp::MAX).await.unwrap();
+    reconciler::finish(app, office.show.into(), jiff::Timestamp::MAX).await;
     assert_eq!(look_up(&ann, cinema, &issued).await.code(), "gift-code-unusable");
 
     for command in
-        [Command::CancelShow { reason: "flood".into() }, Command::CancelRest { limit: 9, chance: 7 }]
+        [ShowCommand::CancelShow { reason: "flood".into() }, ShowCommand::CancelRest { limit: 9, chance: 7 }]
     {
-        saga::execute(app, other, command).await.unwrap();
+        app.engine.leaders.execute(other, CommandRequest::new(command)).await.unwrap();
     }
-    redemptions::settle(app, other, jiff::Timestamp::MAX).await.unwrap();
+    reconciler::finish(app, other.into(), jiff::Timestamp::MAX).await;
     let voucher = look_up(&ann, cinema, &issued).await.body["voucher"].clone();
     assert_eq!((&voucher["uses_left"], &voucher["extension"]["uses"]), (&json!(1), &json!(1)));
     let until: jiff::Timestamp = voucher["extension"]["until"].as_str().unwrap().parse().unwrap();

@@ -1,7 +1,7 @@
 //! Gift cards and vouchers in the API.
 
-use common::{CinemaId, Currency, GiftCodeId, JournalKind, Money, ShowId};
-use domain::book::{Extension, GiftCode, PaidWith, Worth};
+use common::{BookId, CinemaId, Currency, GiftCodeId, Money};
+use domain::gift_book::{Extension, GiftCode, PaidWith, Worth};
 use domain::vouchers::Discount;
 use jiff::Timestamp;
 use serde::Serialize;
@@ -12,7 +12,7 @@ use utoipa::ToSchema;
 pub struct GiftCodeView {
     pub id: GiftCodeId,
     /// The journal that owns it. Operators can move it like a show.
-    book_id: ShowId,
+    book_id: BookId,
     /// The cinema that issued it.
     cinema_id: Option<CinemaId>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -83,11 +83,10 @@ impl From<GiftCode> for GiftCodeView {
                 }),
             ),
         };
-        let cinema_id = if let JournalKind::Book(cinema) = id.show().kind() { Some(cinema) } else { None };
         Self {
             id,
-            book_id: id.show(),
-            cinema_id,
+            book_id: id.book(),
+            cinema_id: Some(id.book().cinema()),
             gift_card,
             voucher,
             blocked,

@@ -4,10 +4,10 @@ use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use common::authz::Authorized;
 use common::http::{Json, Path, RequiredIdempotencyKey};
-use common::problem::ProblemDetails;
 use common::proto::notices::Gift;
 use common::{Amount, CinemaId, GiftCodeId, Money, Problem, ReservationId, clock, email, text};
 use domain::gift_orders::{Amounts, Card, GiftCommand, NewOrder};
+use domain::work::GiftStep;
 use domain::{Contact, Obstacle, Refusal};
 use http::{StatusCode, header};
 use prost::Message;
@@ -15,14 +15,16 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::view::{GiftOrderView, view};
-use super::work::Execute;
-use crate::box_office::baskets::{Day, Selection};
-use crate::box_office::shifts::GiftCardLimit;
 use crate::catalogue::cinemas::{self, model::Cinema};
 use crate::runtime::app::App;
 use crate::runtime::commands::{CallerContext, RequestOrigin};
+use crate::runtime::forward;
 use crate::runtime::origin::is_public;
+use crate::runtime::sagas::baskets::Selection;
+use crate::runtime::sagas::gift_orders::Execute;
+use crate::sales::business_day::BusinessDay;
 use crate::sales::gift_codes::{Code, open_book};
+use crate::sales::till::GiftCardLimit;
 
 #[derive(Serialize, ToSchema)]
 pub(super) struct GiftCardOffer {
@@ -138,8 +140,7 @@ fn has_web_address(line: &str) -> bool {
     request_body = NewGiftOrder,
     responses(
         (status = 201, description = "The order", body = GiftOrderView),
-        (status = 409, description = "`upgrade-not-finished`. `wrong-state`: the cinema takes no online payments, or the caller has ordered too many cards today",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`upgrade-not-finished`. `wrong-state`: the cinema takes no online payments, or the caller has ordered too many cards today"),
     )
 )]
 pub(super) async fn place(
@@ -154,7 +155,7 @@ pub(super) async fn place(
         return Err(Problem::forbidden());
     }
     let (buyer, gift) = (authorized.actor()?, body.checked(app.config.notices)?);
-    let day = Day::today(&app, cinema).await?;
+    let day = BusinessDay::today(&app, cinema).await?;
     let currency = day.cinema.currency;
     let Amounts { min, max, .. } = Amounts::of(currency);
     let Some(amount) = body.amount.minor(currency).filter(|amount| (min..=max).contains(amount)) else {
@@ -189,9 +190,12 @@ pub(super) async fn place(
         seller: day.terms(&app).await?.seller,
         sealed: Contact::new(Default::default(), &sealed),
     };
-    let call =
-        Execute { command: GiftCommand::Order(Box::new(order)), by: Some(buyer.user()), key: Some(key) };
-    let id = call.send(&app, day.id()).await?.ok_or_else(|| Problem::internal("an order left no event"))?;
+    let command = GiftStep::Day(GiftCommand::Order(Box::new(order)));
+    let call = Execute { command, by: Some(buyer.user()), key: Some(key) };
+    let id = forward::call(&app, day.id().into(), &call)
+        .await?
+        .map_err(|failure| forward::problem(&app, failure))?;
+    let id = id.ok_or_else(|| Problem::internal("an order left no event"))?;
     let placed = view(&app, &authorized, id).await?.ok_or_else(|| Problem::not_found("gift card"))?;
     Ok((StatusCode::CREATED, [(header::CACHE_CONTROL, "no-store")], Json(placed)).into_response())
 }

@@ -1,30 +1,35 @@
-use common::{CinemaId, ReservationId, clock};
+use common::{CinemaId, JournalId, ReservationId, clock};
 use domain::exchange::{ExchangeCommand, payment_id};
-use domain::{Command, Reserve, SeatSelection};
+use domain::work::Job;
+use domain::{CommandRequest, Reserve, SeatSelection, ShowCommand};
 use engine::testing::{owned_by, show_with};
 use serde_json::{Value, json};
 use tokio_util::sync::CancellationToken;
 
-use super::reconcile;
-use crate::box_office::baskets::Day;
+use crate::runtime::app::App;
 use crate::runtime::providers::stripe::Stripe;
-use crate::sales::payments::saga;
+use crate::sales::business_day::BusinessDay;
+use crate::sales::reconciler;
 use crate::testing::box_office::{BoxOffice, Caller};
 use crate::testing::provider::DECLINED;
 use crate::testing::{Answer, FakeGlobal, TestRegion, wait_until};
 
-async fn with_cinema(office: BoxOffice) -> (BoxOffice, Day) {
+async fn reconcile(app: &App, journal: impl Into<JournalId>) {
+    reconciler::finish(app, journal.into(), clock::now()).await;
+}
+
+async fn with_cinema(office: BoxOffice) -> (BoxOffice, BusinessDay) {
     let cinema = json!({"name": "Lichtburg", "address": "Main Street 1", "latitude": 52.5, "longitude": 13.4,
                         "time_zone": "Europe/Berlin", "currency": "EUR"});
     let cinema: CinemaId = office.region.write("POST", "/v1/cinemas", cinema).await.id().parse().unwrap();
-    let day = Day::today(&office.region.app, cinema).await.unwrap();
-    for journal in [cinema.book(), day.id()] {
+    let day = BusinessDay::today(&office.region.app, cinema).await.unwrap();
+    for journal in [JournalId::from(cinema.book()), day.id().into()] {
         owned_by(&office.region.app.engine, journal, "eu", 1);
     }
     (office, day)
 }
 
-async fn order(buyer: &Caller<'_>, day: &Day, body: Value) -> Answer {
+async fn order(buyer: &Caller<'_>, day: &BusinessDay, body: Value) -> Answer {
     buyer.send("POST", &format!("/v1/cinemas/{}/gift-card-orders", day.cinema.id), "order", body).await
 }
 
@@ -134,13 +139,18 @@ async fn a_gift_order_is_not_exchanged_and_holds_no_seats() {
     let trade_in = json!({"reservation": gift, "cinema": day.cinema.id, "seats": [], "fee": 0, "count": 1,
                           "credit": {"amount": 2500, "currency": "EUR"}, "by": ann.account, "by_staff": false});
     let start = ExchangeCommand::Start { reserve, trade_in: serde_json::from_value(trade_in).unwrap() };
-    let (handle, _) = saga::execute(app, show, Command::Exchange(Box::new(start))).await.unwrap();
+    let (handle, _) = app
+        .engine
+        .leaders
+        .execute(show, CommandRequest::new(ShowCommand::Exchange(Box::new(start))))
+        .await
+        .unwrap();
     let ben = office.sign_in("customer");
     assert_eq!(ben.reserve("1", &["A1"]).await.code(), "seats-unavailable");
 
     // The reconciler's step.
-    let pending = handle.read(|show| show.payments.get(&payment_id(id)).unwrap().to_owned());
-    saga::settle(app, &handle, &pending, clock::now()).await.unwrap();
+    let pending = handle.read(|show| show.sales.payments.get(&payment_id(id)).unwrap().to_owned());
+    assert!(reconciler::settle(app, pending.id.journal(), Job::Payment(pending.id), clock::now()).await);
     assert_eq!(ben.reserve("2", &["A1"]).await.status, 201);
     assert_eq!(ann.get(&format!("/v1/reservations/{gift}")).await.body["status"], "paid");
     assert_eq!(office.provider.totals(), (2500, 0));

@@ -7,18 +7,20 @@ use common::http::{Json, Path};
 use common::proto::notices::Gift;
 use common::{GiftCodeId, Money, Problem, ReservationId, UserId};
 use domain::ReservationStatus;
-use domain::book::GiftCode;
-use domain::gift_orders::{Milestone, Work};
+use domain::gift_book::GiftCode;
+use domain::gift_orders::Milestone;
+use domain::work::{Job, Trigger};
 use engine::leaders::LeaderError;
 use http::header;
 use prost::Message;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::work;
 use crate::runtime::app::App;
+use crate::runtime::sagas::Driver;
+use crate::runtime::sagas::book::BookCall;
 use crate::sales::access::load_authorized;
-use crate::sales::gift_codes::{self, BookCall, orders};
+use crate::sales::gift_codes::{self, orders};
 
 /// `issuing`: it is paid, and the card follows by itself. `returned`: the cinema has taken the card back, and refunds it.
 #[derive(Clone, Copy, PartialEq, Serialize, ToSchema)]
@@ -85,12 +87,12 @@ pub async fn view_as(
 ) -> Result<Option<GiftOrderView>, Problem> {
     let order = match orders::find(app, id).await {
         Ok(Some(order)) => order,
-        Ok(None) | Err(LeaderError::Archived | LeaderError::NoShow) => return Ok(None),
+        Ok(None) | Err(LeaderError::Archived | LeaderError::NoJournal) => return Ok(None),
         Err(error) => return Err(error.into()),
     };
     let (planned, reached) = (order.gift.card, |milestone| order.gift.reached.contains(&milestone));
     let card = match reached(Milestone::Issued) {
-        true => gift_codes::codes(app, planned.id.show(), &BookCall::FindById(planned.id)).await?.pop(),
+        true => gift_codes::codes(app, planned.id.book(), &BookCall::FindById(planned.id)).await?.pop(),
         false => None,
     };
     let mut gift = Gift::default();
@@ -132,9 +134,7 @@ pub(super) async fn read(
 ) -> Result<Response, Problem> {
     let (day, _) = load_authorized(&app, &authorized, id).await?;
     // The buyer need not wait for the reconciler.
-    if let Some(issue @ Work::Issue(_)) = day.read(|day| day.gift_work_of(id)) {
-        work::attempt(&app, &day, id, issue).await;
-    }
+    Driver::new(&app, &day).attempt(Job::GiftCard(id), Trigger::Started).await;
     let order = view(&app, &authorized, id).await?.ok_or_else(|| Problem::not_found("gift card"))?;
     Ok(([(header::CACHE_CONTROL, "no-store")], Json(order)).into_response())
 }

@@ -8,14 +8,15 @@ use axum::response::Response;
 use common::authz::Authorized;
 use common::http::{Json, Path};
 use common::{PaymentId, Problem};
-use domain::{Owned, Payment};
-use engine::leaders::ShowHandle;
+use domain::{Owned, Payment, Sales};
+use engine::leaders::Handle;
 
+use super::hints;
 use super::http::load_payment;
-use super::saga::{self, Progress, SettlementError};
 use super::view::{PaymentAction, PaymentView, is_web_url};
 use crate::runtime::app::App;
 use crate::runtime::commands::with_show_headers;
+use crate::runtime::sagas::SagaError;
 
 pub(super) fn check_return_url(url: &str) -> Result<(), Problem> {
     if url.len() <= 2_000 && is_web_url(url) {
@@ -24,19 +25,20 @@ pub(super) fn check_return_url(url: &str) -> Result<(), Problem> {
     Err(Problem::invalid("return_url", "must be an http or https URL of at most 2000 ASCII characters"))
 }
 
-/// Journals the provider's state of a payment, unless the payment has an outcome.
+/// Journals the provider's state of a payment, unless the payment has an outcome. Returns the action's URL too.
 pub(super) async fn query_provider(
     app: &App,
-    handle: ShowHandle,
+    handle: Handle<Sales>,
     payment: &Owned<Payment>,
-) -> Result<Progress, Problem> {
+) -> Result<(Handle<Sales>, Option<String>), Problem> {
     if !payment.is_open() {
-        return Ok(Progress { handle, action_url: None });
+        return Ok((handle, None));
     }
-    saga::settle_after_hint(app, &handle, payment).await.map_err(|error| match error {
-        SettlementError::Leader(error) => error.into(),
+    let driver = hints::follow(app, &handle, payment.id).await.map_err(|error| match error {
+        SagaError::Leader(error) => error.into(),
         _ => Problem::unavailable("provider-unavailable", "the payment provider does not respond", 5),
-    })
+    })?;
+    Ok((driver.sales()?, driver.action_url))
 }
 
 /// Refresh a payment
@@ -54,10 +56,10 @@ pub async fn refresh(
     Path(id): Path<PaymentId>,
 ) -> Result<Response, Problem> {
     let (handle, payment) = load_payment(&app, &authorized, id).await?;
-    let Progress { handle, action_url } = query_provider(&app, handle, &payment).await?;
-    let view = handle.read(|show| PaymentView {
-        action: PaymentAction::of(show, id, action_url),
-        ..PaymentView::of(show, show.payments.get(&id).unwrap_or(payment.with_id()))
+    let (handle, action_url) = query_provider(&app, handle, &payment).await?;
+    let view = handle.read(|sales| PaymentView {
+        action: PaymentAction::of(sales, id, action_url),
+        ..PaymentView::of(sales, sales.payments.get(&id).unwrap_or(payment.with_id()))
     });
     Ok(with_show_headers(&handle, Json(view)))
 }

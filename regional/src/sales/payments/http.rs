@@ -4,24 +4,22 @@ use axum::extract::State;
 use axum::response::Response;
 use common::authz::Authorized;
 use common::http::{Json, Page, Path, Query, RequiredIdempotencyKey};
-use common::problem::ProblemDetails;
 use common::telemetry::{Trace, in_trace};
 use common::{Amount, Money, PaymentId, Problem, RefundId, ReservationId, clock};
+use domain::work::{Job, Runner, Trigger};
 use domain::{
-    Command, CommandRecord, CommandRequest, Decision, Event, FirstResult, Method, NamedLines, NewRefund,
-    OrderedItem, Owned, Payment, StartPayment, WithId, decide_at,
+    Aggregate, CommandRecord, CommandRequest, Decision, Event, FirstResult, Method, NamedLines, NewRefund,
+    OrderedItem, Owned, Payment, Sales, SalesCommand, StartPayment, WithId,
 };
-use engine::leaders::ShowHandle;
+use engine::leaders::Handle;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::declines::{Counted, Declines};
 use super::means::{self, Funds, PaymentRequest};
-use super::saga::{self, Progress, SettlementError};
-use super::under_way::UnderWay;
 use super::view::{PaymentAction, PaymentView, RefundView};
-use super::{action, owed, payer, small_rest};
+use super::{action, card, owed, payer, small_rest};
 use crate::catalogue::rights::Reach;
 use crate::runtime::app::App;
 use crate::runtime::commands::{
@@ -30,6 +28,7 @@ use crate::runtime::commands::{
 };
 use crate::runtime::outage::db_failed;
 use crate::runtime::providers::{HOSTED_PAGE, Payer, ProviderName};
+use crate::runtime::sagas::{self, SagaError, UnderWay};
 use crate::sales::access::{self, load_authorized};
 use crate::sales::filter::SalesFilter;
 use crate::sales::list::{self, ListPosition};
@@ -77,13 +76,10 @@ pub(super) struct NewPayment {
         (status = 201, description = "The payment", body = PaymentView,
          headers(("Location" = String, description = "The path of the payment"),
                  ("Idempotent-Replayed" = Option<bool>, description = "`true` for the repeated response to an earlier request"))),
-        (status = 402, description = "`payment-declined` with `reason` and `payment_id`; the seats stay held until the deadline",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 403, description = "`forbidden`: only staff can accept cash, and not in their own orders",
-         body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 404, description = "`not-found`, `gift-code-unusable`", body = ProblemDetails, content_type = "application/problem+json"),
-        (status = 409, description = "`reservation-expired`, `payment-under-way`, `idempotency-key-in-flight`, `no-open-shift`, `cash-not-accepted`, `wrong-state`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 402, description = "`payment-declined` with `reason` and `payment_id`; the seats stay held until the deadline"),
+        (status = 403, description = "`forbidden`: only staff can accept cash, and not in their own orders"),
+        (status = 404, description = "`not-found`, `gift-code-unusable`"),
+        (status = 409, description = "`reservation-expired`, `payment-under-way`, `idempotency-key-in-flight`, `no-open-shift`, `cash-not-accepted`, `wrong-state`"),
     )
 )]
 pub(super) async fn pay(
@@ -98,21 +94,16 @@ pub(super) async fn pay(
     // The journal keeps a digest of the body, from which an address could be guessed.
     let email = body.customer_email.take();
     email.as_deref().map(payer::check_email).transpose()?;
-    let (means, token) = (means::of(&app, body.method), body.token.as_deref());
-    means.check_choice()?;
-    body.return_url.as_deref().map(action::check_return_url).transpose()?;
-    // Whether a token is needed depends on the total, which the show knows.
-    token.map(|token| means.check_token(token)).transpose()?;
-    if body.return_url.is_none() && token.is_some_and(|token| means.may_redirect(&app, token)) {
-        return Err(Problem::invalid(
-            "return_url",
-            "is required, because the provider may redirect the customer",
-        )
-        .into());
+    if body.method == Method::Exchange {
+        let detail = "must not be `exchange`; exchange the old reservation instead";
+        return Err(Problem::invalid("method", detail).into());
     }
+    body.return_url.as_deref().map(action::check_return_url).transpose()?;
+    let token = body.token.as_deref();
+    token.map(|token| means::check_token(&app, body.method, token, body.return_url.is_some())).transpose()?;
     let (handle, reservation) = load_authorized(&app, &authorized, id).await?;
     if let Some(url) = &body.return_url
-        && !crate::catalogue::brands::may_return_to(&app, handle.read(|show| show.plan.facts.cinema), url)
+        && !crate::catalogue::brands::may_return_to(&app, handle.read(|sales| sales.heading.cinema), url)
             .await?
     {
         return Err(Problem::invalid("return_url", "must have an origin that the operator allows").into());
@@ -134,7 +125,7 @@ pub(super) async fn pay(
         token,
         key: caller.key(&key, &operation, &body)?,
     };
-    let is_new = !handle.read(|show| show.has_executed(request.key));
+    let is_new = !request.is_repeated();
     if is_new {
         app.state::<Declines>().check(&counted, clock::now()).map_err(Problem::from)?;
     }
@@ -142,20 +133,20 @@ pub(super) async fn pay(
         Some(HOSTED_PAGE) => payer::of(&app, &authorized, (id, &reservation), email, &headers).await,
         _ => Payer::default(),
     };
-    let Funds { token, limit, minimum } = means.funds(&app, request).await?;
+    let Funds { token, limit, minimum } = request.funds(&app, body.method).await?;
     if is_new {
         small_rest::raise(&app, &handle, (id, &reservation), minimum).await?;
     }
-    let payment = PaymentId::new(id.show(), clock::now(), rand::random());
-    let command = Command::StartPayment(StartPayment {
+    let payment = PaymentId::new(id.journal(), clock::now(), rand::random());
+    let command = StartPayment {
         id: payment,
         reservation: id,
         method: body.method,
         token,
         limit,
         chance: rand::random(),
-    });
-    let request = caller.request(command, Some(&key), &operation, &body)?;
+    };
+    let request = caller.request(SalesCommand::StartPayment(command), Some(&key), &operation, &body)?;
     // Runs in a task of its own, so that the payment is completed even if the client disconnects.
     let trace = Trace::for_export(request.trace.as_deref());
     let work = async move {
@@ -172,39 +163,35 @@ pub(super) async fn pay(
 async fn carry_out(
     app: &App,
     id: ReservationId,
-    request: CommandRequest,
+    request: CommandRequest<SalesCommand>,
     return_url: Option<&str>,
     payer: Payer,
 ) -> Result<Response, ErrorResponse> {
-    let CommandOutcome { handle, group, repeated } = send_command(app, id.show(), request).await?;
+    let CommandOutcome { handle, group, repeated } = send_command(app, id.journal(), request).await?;
     if let Some(group) = &group {
-        saga::settle_started(app, &handle, &group.events).await;
-        saga::execute_refunds(app, &handle, group, repeated).await;
+        sagas::follow_up(app, &handle, group, repeated).await;
     }
     let payment = group.as_deref().and_then(|group| started(&handle, group));
     let payment = payment.ok_or_else(|| Problem::internal("a payment left no event"))?;
     if payment.first().is_some() {
         // The first response may have been lost, and only the provider stores the action.
-        let Progress { handle, action_url } = action::query_provider(app, handle, &payment).await?;
+        let (handle, action_url) = action::query_provider(app, handle, &payment).await?;
         return Ok(answer(&handle, &payment, action_url, repeated));
     }
     let Some(_under_way) = app.state::<UnderWay>().begin(payment.id) else {
         let detail = "a request with this key is being carried out; wait for its answer";
         return Err(with_show_headers(&handle, Problem::conflict("idempotency-key-in-flight", detail)).into());
     };
-    let settled = if repeated {
-        // The process that started the payment has stopped, so it is unknown whether the provider was called.
-        saga::settle(app, &handle, &payment, clock::now()).await
-    } else {
-        saga::charge(app, &handle, &payment, return_url, payer).await
-    };
-    match settled {
-        Ok(Progress { handle, action_url }) => {
-            let payment =
-                handle.read(|show| show.payments.get(&payment.id).map(WithId::to_owned)).unwrap_or(payment);
-            Ok(answer(&handle, &payment, action_url, repeated))
+    // After a repetition, the process that started the payment has stopped, and may have called the provider.
+    let trigger = if repeated { Trigger::Resumed } else { Trigger::Started };
+    let mut driver = card::driver(app, &handle, &payment, return_url, payer);
+    match driver.run(Runner::new(Job::Payment(payment.id), trigger)).await {
+        Ok(_) => {
+            let handle = driver.sales()?;
+            let settled = handle.read(|sales| sales.payments.get(&payment.id).map(WithId::to_owned));
+            Ok(answer(&handle, settled.as_ref().unwrap_or(&payment), driver.action_url, repeated))
         }
-        Err(SettlementError::Leader(error)) => Err(error.into()),
+        Err(SagaError::Leader(error)) => Err(error.into()),
         Err(error) => {
             tracing::warn!(payment = %payment.id, %error, "cannot settle a payment yet, will retry");
             Ok(answer(&handle, &payment, None, repeated))
@@ -213,25 +200,25 @@ async fn carry_out(
 }
 
 /// The payment that a group of events started, in its present state.
-fn started(handle: &ShowHandle, group: &CommandRecord) -> Option<Owned<Payment>> {
+fn started(handle: &Handle<Sales>, group: &CommandRecord) -> Option<Owned<Payment>> {
     let id = group.events.iter().find_map(|event| match event {
         Event::PaymentStarted { payment, .. } => Some(*payment),
         _ => None,
     })?;
-    handle.read(|show| show.payments.get(&id).map(WithId::to_owned))
+    handle.read(|sales| sales.payments.get(&id).map(WithId::to_owned))
 }
 
 /// The payment's first result, or its present state if there is no result yet.
 fn answer(
-    handle: &ShowHandle,
+    handle: &Handle<Sales>,
     payment: &Owned<Payment>,
     action_url: Option<String>,
     repeated: bool,
 ) -> Response {
     let first = payment.first().unwrap_or(FirstResult::Pending);
-    let view = handle.read(|show| PaymentView {
-        action: PaymentAction::of(show, payment.id, action_url),
-        ..PaymentView::first(show, payment.with_id(), &first)
+    let view = handle.read(|sales| PaymentView {
+        action: PaymentAction::of(sales, payment.id, action_url),
+        ..PaymentView::first(sales, payment.with_id(), &first)
     });
     let response = match first {
         FirstResult::Failed { reason, declined: true } => with_show_headers(
@@ -277,8 +264,8 @@ pub(super) async fn options(
 ) -> Result<Response, Problem> {
     let (handle, reservation) = load_authorized(&app, &authorized, id).await?;
     let provider = app.provider.name();
-    let due_in_cash = handle.read(|show| show.plan.money(show.due_in_cash(&reservation)));
-    let counter_only = !super::takes_online(&app, handle.read(|show| show.plan.facts.cinema)).await;
+    let due_in_cash = handle.read(|sales| sales.money(sales.due_in_cash(&reservation)));
+    let counter_only = !super::takes_online(&app, handle.read(|sales| sales.heading.cinema)).await;
     Ok(with_show_headers(&handle, Json(PaymentOptions { provider, due_in_cash, counter_only })))
 }
 
@@ -294,9 +281,9 @@ pub(super) async fn of_reservation(
     Path(id): Path<ReservationId>,
 ) -> Result<Response, Problem> {
     let (handle, reservation) = load_authorized(&app, &authorized, id).await?;
-    let items: Vec<PaymentView> = handle.read(|show| {
-        let payments = show.payments_of(&reservation);
-        payments.map(|payment| PaymentView::of(show, payment)).collect()
+    let items: Vec<PaymentView> = handle.read(|sales| {
+        let payments = sales.payments_of(&reservation);
+        payments.map(|payment| PaymentView::of(sales, payment)).collect()
     });
     Ok(with_show_headers(&handle, Json(Page { items, next_cursor: None })))
 }
@@ -313,7 +300,7 @@ pub(super) async fn read(
     Path(id): Path<PaymentId>,
 ) -> Result<Response, Problem> {
     let (handle, payment) = load_payment(&app, &authorized, id).await?;
-    let view = handle.read(|show| PaymentView::of(show, payment.with_id()));
+    let view = handle.read(|sales| PaymentView::of(sales, payment.with_id()));
     Ok(with_show_headers(&handle, Json(view)))
 }
 
@@ -322,11 +309,11 @@ pub(super) async fn load_payment(
     app: &App,
     authorized: &Authorized,
     id: PaymentId,
-) -> Result<(ShowHandle, Owned<Payment>), Problem> {
-    let handle = app.show_handle(id.show(), "payment").await?;
-    let found = handle.read(|show| {
-        let payment = show.payments.get(&id)?;
-        let owner = access::owner(authorized, id.show(), &show.reservation_of(&payment));
+) -> Result<(Handle<Sales>, Owned<Payment>), Problem> {
+    let handle = app.sales(id.journal(), "payment").await?;
+    let found = handle.read(|sales| {
+        let payment = sales.payments.get(&id)?;
+        let owner = access::owner(authorized, id.journal(), &sales.reservation_of(&payment));
         Some((payment.to_owned(), owner))
     });
     let Some((payment, owner)) = found else {
@@ -357,7 +344,8 @@ pub(super) async fn own(
     Query(query): Query<SalesFilter>,
 ) -> Result<Json<Page<PaymentView>>, Problem> {
     let (limit, after) = query.page(&app)?;
-    let after = list::position::<PaymentId>(after)?.map(|(at, id)| ListPosition::of(at, id.own(), id.show()));
+    let after =
+        list::position::<PaymentId>(after)?.map(|(at, id)| ListPosition::of(at, id.own(), id.journal()));
     let reach = Reach::of(&app, &authorized, "payment", &["read"]).await?;
     let rows = query.rows(&app, &authorized, &reach, PAYMENTS, (limit, after), |_| true).await?;
     let items: Vec<PaymentView> =
@@ -412,25 +400,23 @@ struct RefundQuote {
         (status = 200, description = "With `dry_run=true`: the refund that would be made", body = RefundQuote),
         (status = 201, description = "The refund", body = RefundView,
          headers(("Idempotent-Replayed" = Option<bool>, description = "`true` for the repeated response to an earlier request"))),
-        (status = 409, description = "`refund-exceeds-payment` with `remainder`, `no-open-shift`, `payment-under-way`, `upgrade-not-finished`, `wrong-state`",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`refund-exceeds-payment` with `remainder`, `no-open-shift`, `payment-under-way`, `upgrade-not-finished`, `wrong-state`"),
     )
 )]
 pub(super) async fn refund(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(payment): Path<PaymentId>,
     Query(dry): Query<DryRun>,
     key: Result<RequiredIdempotencyKey, Problem>,
     Json(body): Json<RefundRequest>,
 ) -> Result<Response, ErrorResponse> {
-    let show = payment.show();
-    let handle = app.show_handle(show, "payment").await?;
-    let amount = amount(&handle, &body)?;
-    let id = RefundId::new(show, clock::now(), rand::random());
-    let reason = common::text::clean(&body.reason);
-    let command = Command::Refund(NewRefund { id, payment, amount, reason, lines: named_lines(&body)? });
+    let journal = payment.journal();
+    let handle = app.sales(journal, "payment").await?;
+    let reason = owed::reason(&body.reason)?;
+    let amount = owed::minor(body.amount, handle.read(|sales| sales.heading.currency))?;
+    let id = RefundId::new(journal, clock::now(), rand::random());
+    let command = SalesCommand::Refund(NewRefund { id, payment, amount, reason, lines: named_lines(&body)? });
     if dry.dry_run == Some(true) {
         return match refund_quote(&handle, payment, command, app.view.version()) {
             Ok(quoted) => Ok(quoted),
@@ -438,46 +424,40 @@ pub(super) async fn refund(
         };
     }
     let RequiredIdempotencyKey(key) = key?;
-    let caller = CallerContext::new(&authorized, origin, true);
     let operation = format!("POST /v1/payments/{payment}/refunds");
     let request = caller.request(command, Some(&key), &operation, &body)?;
-    let CommandOutcome { handle, group, repeated } = send_command(&app, show, request).await?;
-    let id = group.as_deref().and_then(|group| {
-        group.events.iter().find_map(|event| match event {
-            Event::RefundStarted { refund, .. } => Some(*refund),
-            _ => None,
-        })
-    });
+    let done = send_command(&app, journal, request).await?;
+    let id = done.group.iter().flat_map(|group| &group.events).find_map(Event::started_refund);
     let id = id.ok_or_else(|| Problem::internal("a refund left no event"))?;
-    if let Some(group) = &group {
-        saga::execute_refunds(&app, &handle, group, repeated).await;
+    if let Some(group) = &done.group {
+        sagas::follow_up(&app, &done.handle, group, done.repeated).await;
     }
-    let view = handle.read(|show| show.refunds.get(&id).map(|refund| RefundView::of(show, refund)));
+    let view = done.handle.read(|sales| sales.refunds.get(&id).map(|refund| RefundView::of(sales, refund)));
     let view = view.ok_or_else(|| Problem::internal("a refund is not in its show"))?;
-    let response = with_show_headers(&handle, (StatusCode::CREATED, Json(view)));
-    Ok(if repeated { mark_replayed(response) } else { response })
+    Ok(done.respond((StatusCode::CREATED, Json(view))))
 }
 
 /// Computes what the refund would do, with the same decision as the refund itself, but appends nothing to the
 /// journal.
 fn refund_quote(
-    handle: &ShowHandle,
+    handle: &Handle<Sales>,
     payment: PaymentId,
-    command: Command,
+    command: SalesCommand,
     version: u32,
 ) -> Result<Response, Problem> {
-    let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
-    let quote = handle.read(|show| match decide_at(show, &request, clock::now(), version) {
+    let request = CommandRequest::new(command.into());
+    let decision = handle.read_journal(|state| state.decide_request(&request, clock::now(), version));
+    let quote = handle.read(|sales| match decision {
         Decision::Do(events) => {
             let amount = events.iter().find_map(|event| match event {
                 Event::RefundStarted { amount, .. } => Some(*amount),
                 _ => None,
             });
             let amount = amount.ok_or_else(|| Problem::internal("a refund without an amount"))?;
-            let paid = show.payments.get(&payment).ok_or_else(|| Problem::not_found("payment"))?;
+            let paid = sales.payments.get(&payment).ok_or_else(|| Problem::not_found("payment"))?;
             let amount = paid.handed_back(amount);
             let left = paid.handed_back(paid.refundable()) - amount;
-            let (refund, left) = (show.plan.money(amount), show.plan.money(left));
+            let (refund, left) = (sales.money(amount), sales.money(left));
             Ok(RefundQuote { payment_id: payment, refund, left, dry_run: true })
         }
         Decision::Refuse(refusal) => Err(refusal.into()),
@@ -492,12 +472,4 @@ fn named_lines(body: &RefundRequest) -> Result<NamedLines, Problem> {
     }
     let items = crate::sales::items::named(body.items.as_deref())?;
     Ok(NamedLines { seats: body.seats.clone().unwrap_or_default(), items })
-}
-
-/// The requested amount in minor units of the show's currency.
-fn amount(handle: &ShowHandle, body: &RefundRequest) -> Result<Option<i64>, Problem> {
-    if !common::text::is_within(&body.reason, 500) {
-        return Err(Problem::invalid("reason", "must be 1 to 500 characters"));
-    }
-    owed::minor(body.amount, handle.read(|show| show.plan.facts.currency))
 }

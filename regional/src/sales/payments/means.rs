@@ -1,36 +1,44 @@
-//! The interface to the means of payment. Each implements it in its own feature, and [`MeansOf`] selects it.
-//!
-//! A means moves the money and reports what happened. [`super::saga`] decides when it is called, so every call may be
-//! repeated, also by another process.
+//! What a request to pay needs for each means of payment. Nothing is journaled yet, so no money moves.
 
+use std::net::IpAddr;
+
+use common::Problem;
 use common::authz::Authorized;
-use common::{PaymentId, Problem};
-use domain::refund_steps::Refunded;
-use domain::steps::{Call, Steps};
-use domain::{KeyUse, Method, Owned, Payment, Refund, Reservation};
-use engine::leaders::ShowHandle;
-use futures::future::BoxFuture;
+use domain::gift_book::share_of_card;
+use domain::{Method, Reservation, Sales, Settler};
+use engine::leaders::Handle;
 
-use super::saga::{Progress, SettlementError};
+use super::account::company_of;
 use crate::runtime::app::App;
-use crate::runtime::providers::{Payer, Prepared};
+use crate::sales::gift_codes::lookup;
 
-/// The means of a method. It is part of the [`App`]'s state, because most means stand in features that import this one.
-pub type MeansOf = fn(Method) -> &'static dyn Means;
-
-pub(super) fn of(app: &App, method: Method) -> &'static dyn Means {
-    app.state::<MeansOf>()(method)
+/// Whether a token is needed depends on the total, which the journal knows.
+pub fn check_token(app: &App, method: Method, token: &str, can_return: bool) -> Result<(), Problem> {
+    match method.facts().settler {
+        Settler::Provider
+            if !(1..=255).contains(&token.len()) || !token.bytes().all(|b| b.is_ascii_graphic()) =>
+        {
+            Err(Problem::invalid("token", "must be 1 to 255 visible ASCII characters"))
+        }
+        Settler::Provider if !can_return && app.provider.may_redirect(token) => {
+            Err(Problem::invalid("return_url", "is required, because the provider may redirect the customer"))
+        }
+        Settler::Counter => {
+            Err(Problem::invalid("token", "must be absent if `method` is `cash` or `terminal`"))
+        }
+        Settler::Provider | Settler::Book | Settler::OldShow => Ok(()),
+    }
 }
 
 /// A caller's request to pay for a reservation to which the caller has access.
 pub struct PaymentRequest<'a> {
     pub authorized: &'a Authorized,
     /// The caller's network address.
-    pub address: Option<std::net::IpAddr>,
-    pub handle: &'a ShowHandle,
+    pub address: Option<IpAddr>,
+    pub handle: &'a Handle<Sales>,
     pub reservation: &'a Reservation,
     pub token: Option<&'a str>,
-    pub key: KeyUse,
+    pub key: domain::Key,
 }
 
 /// What a new payment draws on.
@@ -44,84 +52,53 @@ pub struct Funds {
     pub minimum: i64,
 }
 
-/// The methods stand in the order in which a payment reaches them.
-pub trait Means: Send + Sync {
-    /// Fails if clients cannot choose this means.
-    fn check_choice(&self) -> Result<(), Problem> {
-        Ok(())
+impl PaymentRequest<'_> {
+    pub fn is_repeated(&self) -> bool {
+        lookup::has_executed(self.handle, self.key)
     }
 
-    /// Checks the form of a request's token.
-    fn check_token(&self, _token: &str) -> Result<(), Problem> {
-        Ok(())
+    fn due(&self) -> i64 {
+        self.handle.read(|sales| sales.due_minor(self.reservation))
     }
 
-    /// Whether a payment with this token needs a `return_url`.
-    fn may_redirect(&self, _app: &App, _token: &str) -> bool {
-        false
+    pub async fn funds(&self, app: &App, method: Method) -> Result<Funds, Problem> {
+        match (method.facts().settler, self.token) {
+            (Settler::Provider, _) => self.at_provider(app).await,
+            (Settler::Book, Some(code)) => Box::pin(self.on_gift_card(app, code)).await,
+            (Settler::Book | Settler::Counter | Settler::OldShow, _) => Ok(Funds::default()),
+        }
     }
 
-    /// Finds what the payment draws on, or refuses it. Nothing is journaled yet, so no money may move.
-    fn funds<'a>(
-        &'a self,
-        _app: &'a App,
-        _request: PaymentRequest<'a>,
-    ) -> BoxFuture<'a, Result<Funds, Problem>> {
-        Box::pin(async move { Ok(Funds::default()) })
+    async fn at_provider(&self, app: &App) -> Result<Funds, Problem> {
+        let (cinema, currency) = self.handle.read(|sales| (sales.heading.cinema, sales.heading.currency));
+        if self.due() > 0 && app.provider.account_of(cinema, company_of(app, cinema).await?).is_none() {
+            let detail = "this region has no account at the payment provider for the cinema";
+            return Err(Problem::unavailable("payment-unavailable", detail, 60));
+        }
+        Ok(Funds {
+            token: self.token.map(str::to_owned),
+            limit: None,
+            minimum: app.provider.minimum(currency),
+        })
     }
 
-    /// Follows the commit of a payment's start. A means whose payments the show starts by itself settles them here,
-    /// because no request charges them.
-    fn after_start<'a>(
-        &'a self,
-        _app: &'a App,
-        _handle: &'a ShowHandle,
-        _payment: PaymentId,
-    ) -> BoxFuture<'a, ()> {
-        Box::pin(async move {})
+    /// The journal gets the card's id, never its code.
+    async fn on_gift_card(&self, app: &App, code: &str) -> Result<Funds, Problem> {
+        let &Self { authorized, address, handle, reservation, key, .. } = self;
+        let card = match lookup::for_order(app, (authorized, address), handle, code, key).await {
+            Ok(found) if found.is_card() => found,
+            // A retry gets its payment, even if the card's cinema has left the company since.
+            _ if self.is_repeated() => return Ok(Funds::default()),
+            other => return Err(other.err().unwrap_or_else(lookup::unusable)),
+        };
+        // At the counter, cash can pay any rest.
+        let is_at_counter = authorized.by_role() && !authorized.is(reservation.stated_buyer());
+        let minimum = if is_at_counter { 0 } else { app.provider.minimum(card.currency) };
+        let limit = share_of_card(card.left, self.due(), minimum);
+        if limit == 0 && !self.is_repeated() {
+            let detail = "the gift card would leave a rest below the provider's minimum";
+            return Err(Problem::unprocessable("amount-too-small", detail));
+        }
+        Ok(Funds { token: Some(card.id.to_string()), limit: Some(limit), minimum: 0 })
     }
-
-    /// Creates the payment under a reference that must be committed before the charge, if the means needs one. No money
-    /// may move. The error is the reason of the payment's failure.
-    fn prepare<'a>(
-        &'a self,
-        _app: &'a App,
-        _handle: &'a ShowHandle,
-        _payment: &'a Owned<Payment>,
-        _return_url: Option<&'a str>,
-        _payer: Payer,
-    ) -> BoxFuture<'a, Result<Option<Prepared>, String>> {
-        Box::pin(async move { Ok(None) })
-    }
-
-    /// Brings a payment as near to its outcome as is possible now, and journals that. A means that can charge, find and
-    /// cancel passes `steps` to [`super::saga::run_steps`].
-    fn settle<'a>(
-        &'a self,
-        app: &'a App,
-        handle: &'a ShowHandle,
-        payment: &'a Owned<Payment>,
-        return_url: Option<&'a str>,
-        steps: (Steps, Call),
-    ) -> BoxFuture<'a, Result<Progress, SettlementError>>;
-
-    /// Fails if the payment's owed money must not be returned in another way than it came.
-    fn check_payout<'a>(
-        &'a self,
-        _app: &'a App,
-        _handle: &'a ShowHandle,
-        _payment: PaymentId,
-    ) -> BoxFuture<'a, Result<(), Problem>> {
-        Box::pin(async move { Ok(()) })
-    }
-
-    /// Returns the money of a pending refund, once for each refund. `is_repeated`: it may have been called before.
-    fn refund<'a>(
-        &'a self,
-        app: &'a App,
-        handle: &'a ShowHandle,
-        payment: &'a Owned<Payment>,
-        refund: &'a Owned<Refund>,
-        is_repeated: bool,
-    ) -> BoxFuture<'a, Result<Refunded, SettlementError>>;
 }

@@ -1,4 +1,4 @@
-//! Payments and refunds. A [`Means`] of payment transfers the money.
+//! Payments and refunds. Their sagas in [`domain::work`] move the money.
 //!
 //! Invariants (R9 of the protocol): a payment is committed before the provider is called, and the provider receives
 //! the payment's id as its idempotency key. If the provider chooses its own ids, its reference is committed before
@@ -13,47 +13,48 @@ mod hints;
 mod http;
 mod means;
 mod owed;
-mod pacing;
 mod payer;
 pub mod payouts;
 mod problems;
 mod provider_comparison;
-mod reconcile;
 mod refund_list;
 mod reversal;
-pub mod saga;
 mod set_up;
 pub mod since_backup;
 mod small_rest;
 mod stray;
 #[cfg(test)]
 mod tests;
-mod under_way;
 pub mod view;
 mod webhook;
 
 use common::authz::Permission;
-use common::routes;
-use utoipa_axum::router::OpenApiRouter;
 
 pub use self::account::takes_online;
-pub use self::card::Card;
 use self::hints::Hints;
-pub use self::means::{Funds, Means, MeansOf, PaymentRequest};
 pub use self::provider_comparison::{Differences, ProviderComparison};
-pub use self::reconcile::{Reconciler, cancel_remaining};
-pub use self::saga::give_up;
-use self::under_way::UnderWay;
 use crate::runtime::app::App;
-use crate::runtime::feature::Feature;
+use crate::runtime::feature::{Feature, router};
 use crate::runtime::providers::Priority;
 
 pub const FEATURE: Feature = Feature {
-    routes,
+    routes: router![
+        [http::pay, http::of_reservation],
+        [http::options],
+        [http::own],
+        [http::read],
+        [action::refresh],
+        [http::refund, refund_list::of_payment],
+        [owed::refund_manually],
+        [reversal::reverse_handout],
+        [owed::list_owed],
+        [set_up::read],
+        [set_up::check],
+        [webhook::receive]
+    ],
     permissions: PERMISSIONS,
     problems: problems::CODES,
     state: |state| {
-        state.add(UnderWay::default());
         state.add(declines::Declines::default());
         state.add(Hints::default());
     },
@@ -79,29 +80,12 @@ const PERMISSIONS: &[(&str, &str, Permission)] = &[
     ("POST", "/v1/webhooks/payments/{provider}", Permission::Public),
 ];
 
-fn routes() -> OpenApiRouter<App> {
-    OpenApiRouter::new()
-        .routes(routes!(http::pay, http::of_reservation))
-        .routes(routes!(http::options))
-        .routes(routes!(http::own))
-        .routes(routes!(http::read))
-        .routes(routes!(action::refresh))
-        .routes(routes!(http::refund, refund_list::of_payment))
-        .routes(routes!(owed::refund_manually))
-        .routes(routes!(reversal::reverse_handout))
-        .routes(routes!(owed::list_owed))
-        .routes(routes!(set_up::read))
-        .routes(routes!(set_up::check))
-        .routes(routes!(webhook::receive))
-}
-
 /// The priority of reads that every process makes regularly.
-fn routine(app: &App) -> Priority {
+pub fn routine(app: &App) -> Priority {
     Priority::Routine { processes: app.view.sessions().len() }
 }
 
 fn tasks(app: &App) {
-    tokio::spawn(Reconciler::new(app.clone()).run());
     tokio::spawn(ProviderComparison::new(app.clone()).run());
     tokio::spawn(owed::count_regularly(app.clone()));
 }

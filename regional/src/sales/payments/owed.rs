@@ -11,10 +11,9 @@ use axum::extract::State;
 use axum::response::Response;
 use common::authz::Authorized;
 use common::http::{Json, Page, Paging, Path, Query, RequiredIdempotencyKey};
-use common::problem::ProblemDetails;
 use common::tasks::Task;
-use common::{Amount, CinemaId, Currency, Money, PaymentId, Problem, RegionName, ReservationId, ShowId};
-use domain::{Command, Event, ManualRefund, Method};
+use common::{Amount, CinemaId, Currency, JournalId, Money, PaymentId, Problem, RegionName, ReservationId};
+use domain::{Event, ManualRefund, Method, SalesCommand};
 use http::StatusCode;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -22,15 +21,13 @@ use serde_json::json;
 use tokio_postgres::Row;
 use utoipa::ToSchema;
 
-use super::means;
 use crate::catalogue::rights::Reach;
+use crate::legacy::gift_cards::check_payout;
 use crate::runtime::app::App;
 use crate::runtime::audit::{self, Line};
-use crate::runtime::commands::{
-    CallerContext, CommandOutcome, ErrorResponse, RequestOrigin, mark_replayed, send_command,
-    with_show_headers,
-};
+use crate::runtime::commands::{CallerContext, ErrorResponse, mark_replayed, send_command};
 use crate::runtime::outage::db_failed;
+use crate::sales::gift_codes::lookup;
 use crate::sales::list::{self, ListPosition, named};
 
 /// Money that the payment provider did not refund, or cash that waits for its customer.
@@ -38,7 +35,7 @@ use crate::sales::list::{self, ListPosition, named};
 pub struct OwedMoney {
     /// The payment that the money belongs to.
     id: PaymentId,
-    show_id: ShowId,
+    show_id: JournalId,
     /// Absent if the platform has lost all records of the payment except the provider's.
     reservation_id: Option<ReservationId>,
     /// The reference of the reservation. It, `cinema_id` and `method` are absent together with `reservation_id`.
@@ -99,7 +96,8 @@ pub(super) async fn list_owed(
     }
     let paging = Paging { limit: query.limit, cursor: query.cursor };
     let (limit, after) = (paging.limit()?, paging.after()?);
-    let after = list::position::<PaymentId>(after)?.map(|(at, id)| ListPosition::of(at, id.own(), id.show()));
+    let after =
+        list::position::<PaymentId>(after)?.map(|(at, id)| ListPosition::of(at, id.own(), id.journal()));
     let reach = Reach::of(&app, &authorized, "payment", &["read"]).await?;
     // A company may have no cinema yet.
     if reach.is_empty() && !authorized.may_somewhere("payment", "read") {
@@ -113,11 +111,11 @@ pub(super) async fn list_owed(
 }
 
 fn owed_money(row: &Row) -> anyhow::Result<OwedMoney> {
-    let show = ShowId(row.get("show_id"));
-    let reservation = row.get::<_, Option<&[u8]>>("reservation").map(|own| ReservationId::of(show, own));
+    let journal = JournalId(row.get("show_id"));
+    let reservation = row.get::<_, Option<&[u8]>>("reservation").map(|own| ReservationId::of(journal, own));
     Ok(OwedMoney {
-        id: PaymentId::of(show, row.get("own")).context("an id has the wrong length")?,
-        show_id: show,
+        id: PaymentId::of(journal, row.get("own")).context("an id has the wrong length")?,
+        show_id: journal,
         reservation_id: reservation.flatten(),
         reference: row.get("reference"),
         cinema_id: row.get::<_, Option<uuid::Uuid>>("cinema_id").map(CinemaId),
@@ -160,66 +158,51 @@ pub(super) struct ManualRefundView {
     responses(
         (status = 201, description = "The refund is recorded", body = ManualRefundView,
          headers(("Idempotent-Replayed" = Option<bool>, description = "`true` for the repeated response to an earlier request"))),
-        (status = 409, description = "`refund-exceeds-payment` with `remainder`: less is owed. `no-open-shift`. `wrong-state`: nothing is owed, or a free gift card paid",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`refund-exceeds-payment` with `remainder`: less is owed. `no-open-shift`. `wrong-state`: nothing is owed, or a free gift card paid"),
     )
 )]
 pub(super) async fn refund_manually(
     State(app): State<App>,
-    authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(payment): Path<PaymentId>,
     RequiredIdempotencyKey(key): RequiredIdempotencyKey,
     Json(body): Json<NewManualRefund>,
 ) -> Result<Response, ErrorResponse> {
-    let reason = &common::text::clean(&body.reason);
-    if !common::text::is_within(&body.reason, 500) {
-        return Err(Problem::invalid("reason", "must be 1 to 500 characters").into());
-    }
-    let by = authorized.user();
-    let line =
-        Line::new(app.region(), by, origin.address_text(), "payment.refund_manually", payment.to_string());
-    let command = |amount| {
-        Command::RefundManually(ManualRefund {
-            payment,
-            amount,
-            reason: reason.to_owned(),
-            in_cash: body.in_cash,
-        })
-    };
-    let caller = CallerContext::new(&authorized, origin, true);
+    let reason = reason(&body.reason)?;
+    let line = caller.line(app.region(), "payment.refund_manually", payment);
+    let refund = ManualRefund { payment, amount: None, reason, in_cash: body.in_cash };
     let operation = format!("POST /v1/payments/{payment}/manual-refunds");
-    let mut request = caller.request(command(None), Some(&key), &operation, &body)?;
+    let mut request = caller.request(refund, Some(&key), &operation, &body)?;
     // Stray charges have no journal that could remember the key.
     let digest = request.key.map(|key| [key.id, key.body].concat()).unwrap_or_default();
     if let Some(response) = refund_stray(&app, payment, &body, &digest, line).await? {
         return Ok(response);
     }
-    let handle = app.show_handle(payment.show(), "payment").await?;
-    let (currency, method) = handle.read(|show| {
-        let is_new = !request.key.is_some_and(|key| show.has_executed(key));
-        (
-            show.plan.facts.currency,
-            show.payments.get(&payment).filter(|_| is_new).map(|payment| payment.method),
-        )
-    });
-    if let Some(method) = method {
-        means::of(&app, method).check_payout(&app, &handle, payment).await?;
+    let handle = app.sales(payment.journal(), "payment").await?;
+    let currency = handle.read(|sales| sales.heading.currency);
+    if !request.key.is_some_and(|key| lookup::has_executed(&handle, key)) {
+        check_payout(&app, &handle, payment).await?;
     }
-    request.command = command(minor(body.amount, currency)?);
-    let CommandOutcome { handle, group, repeated } = send_command(&app, payment.show(), request).await?;
-    let refunded = group.iter().flat_map(|group| &group.events).find_map(|event| match event {
+    request.command.amount = minor(body.amount, currency)?;
+    let done = send_command(&app, payment.journal(), request.map(SalesCommand::RefundManually)).await?;
+    let refunded = done.group.iter().flat_map(|group| &group.events).find_map(|event| match event {
         Event::RefundedManually { amount, cash, .. } => Some(cash.unwrap_or(*amount)),
         _ => None,
     });
     let refunded = refunded.ok_or_else(|| Problem::internal("a manual refund left no event"))?;
-    let view = handle.read(|show| ManualRefundView {
+    let view = done.handle.read(|sales| ManualRefundView {
         payment_id: payment,
-        refunded: show.plan.money(refunded),
-        owed: show.plan.money(show.payments.get(&payment).map_or(0, |payment| payment.rounded().owed)),
+        refunded: sales.money(refunded),
+        owed: sales.money(sales.payments.get(&payment).map_or(0, |payment| payment.rounded().owed)),
     });
-    let response = with_show_headers(&handle, (StatusCode::CREATED, Json(view)));
-    Ok(if repeated { mark_replayed(response) } else { response })
+    Ok(done.respond((StatusCode::CREATED, Json(view))))
+}
+
+pub(super) fn reason(typed: &str) -> Result<String, Problem> {
+    if !common::text::is_within(typed, 500) {
+        return Err(Problem::invalid("reason", "must be 1 to 500 characters"));
+    }
+    Ok(common::text::clean(typed))
 }
 
 /// The requested amount in minor units of the payment's currency.
@@ -252,8 +235,8 @@ async fn refund_stray(
 ) -> Result<Option<Response>, Problem> {
     let mut db = app.db().await?;
     let transaction = db.transaction().await.map_err(db_failed)?;
-    let (show, own) = (payment.show().0, payment.own().to_vec());
-    let row = transaction.query_opt(STRAY, &[&show, &own]).await.map_err(db_failed)?;
+    let (journal, own) = (payment.journal().0, payment.own().to_vec());
+    let row = transaction.query_opt(STRAY, &[&journal, &own]).await.map_err(db_failed)?;
     let Some(row) = row else { return Ok(None) };
     let currency: Currency = row.get::<_, &str>("currency").parse().map_err(db_failed)?;
     let money = |amount| Money::new(amount, currency);
@@ -281,7 +264,7 @@ async fn refund_stray(
     }
     let settle =
         "UPDATE stray_charges SET refunded_at = now(), refund_key = $3 WHERE show_id = $1 AND own = $2";
-    transaction.execute(settle, &[&show, &own, &key]).await.map_err(db_failed)?;
+    transaction.execute(settle, &[&journal, &own, &key]).await.map_err(db_failed)?;
     let after = json!({ "amount": money(amount), "reason": common::text::clean(&body.reason) });
     audit::put(&transaction, &[line.after(after)]).await.map_err(db_failed)?;
     transaction.commit().await.map_err(db_failed)?;
@@ -303,7 +286,7 @@ async fn count(app: &App) -> anyhow::Result<()> {
         ("stray", "SELECT show_id FROM stray_charges WHERE refunded_at IS NULL"),
     ] {
         let rows = client.query(select, &[]).await?;
-        let own = rows.iter().filter(|row| app.engine.owns(ShowId(row.get(0)))).count();
+        let own = rows.iter().filter(|row| app.engine.owns(JournalId(row.get(0)))).count();
         app.metrics.owed(kind, own);
     }
     Ok(())

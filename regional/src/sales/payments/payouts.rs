@@ -34,7 +34,7 @@ pub(crate) async fn transactions(app: &App, payout: &Payout) -> Result<Vec<Balan
 
 async fn cached(app: &App, payout: &Payout) -> Result<Option<Vec<BalanceTransaction>>, Problem> {
     let select = "SELECT transactions FROM payouts WHERE account = $1 AND id = $2";
-    let row = app.db().await?.query_opt(select, &[&payout.account, &payout.id]).await.map_err(db_failed)?;
+    let row = app.query_opt(select, &[&payout.account, &payout.id]).await?;
     let Some(row) = row else { return Ok(None) };
     Ok(Some(row.try_get::<_, Json<Vec<BalanceTransaction>>>(0).map_err(db_failed)?.0))
 }
@@ -48,10 +48,6 @@ async fn import(app: App, payout: Payout) -> Result<Vec<BalanceTransaction>, Pro
     }
     let found = Priority::Due.scope(app.provider.payout_transactions(&payout)).await.map_err(unavailable)?;
     let insert = "INSERT INTO payouts (account, id, transactions) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING";
-    app.db()
-        .await?
-        .execute(insert, &[&payout.account, &payout.id, &Json(&found)])
-        .await
-        .map_err(db_failed)?;
+    app.query(insert, &[&payout.account, &payout.id, &Json(&found)]).await?;
     Ok(found)
 }

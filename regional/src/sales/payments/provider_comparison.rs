@@ -3,24 +3,24 @@
 //! entry. Such money is journaled, and the payment is completed or refunded. Differences that cannot be explained are
 //! reported to operators (R9).
 //!
-//! Invariant: an event results only from the provider's response about that one payment ([`saga::settle_after_hint`]).
+//! Invariant: an event results only from the provider's response about that one payment ([`hints::follow`]).
 //! The provider's list of changes is only a reason to query it.
 
 use std::collections::HashSet;
 use std::time::Duration;
 
 use common::tasks::Task;
-use common::{Money, PaymentId, ShowId, clock};
-use domain::steps::ChargeStatus;
-use domain::{Payment, PaymentStatus, Show, WithId};
-use engine::leaders::LeaderError;
+use common::{JournalId, Money, PaymentId, RefundId, clock};
+use domain::work::{ChargeStatus, Refunded, Runner};
+use domain::{Payment, PaymentStatus, RefundStatus, Sales, WithId};
+use engine::leaders::{Handle, LeaderError};
 use jiff::{SignedDuration, Timestamp};
 use tokio_postgres::Row;
 
-use super::saga::{self, SettlementError};
-use super::stray;
+use super::{hints, stray};
 use crate::runtime::app::App;
 use crate::runtime::providers::{ListedCharge, Priority, Target};
+use crate::runtime::sagas::{Driver, SagaError};
 
 const PERIOD: Duration = Duration::from_secs(60);
 /// How far back the first comparison goes. After a longer outage an operator must compare older charges.
@@ -113,11 +113,11 @@ impl ProviderComparison {
             self.has_gap |= page.has_gap;
             let own = page.charges.iter().filter(|listed| listed.changed_at <= until);
             let own = own.filter_map(|listed| Some((listed.id.parse::<PaymentId>().ok()?, listed)));
-            let own: Vec<_> = own.filter(|(id, _)| self.app.engine.owns(id.show())).collect();
+            let own: Vec<_> = own.filter(|(id, _)| self.app.engine.owns(id.journal())).collect();
             for (id, listed) in self.differing_from_read_models(own).await? {
                 match Priority::Due.scope(self.compare(id, listed, &mut found)).await {
-                    Ok(())
-                    | Err(SettlementError::Leader(LeaderError::NotOwner { .. } | LeaderError::Archived)) => {}
+                    Ok(()) | Err(SagaError::Leader(LeaderError::NotOwner { .. } | LeaderError::Archived)) => {
+                    }
                     Err(why) => {
                         is_complete = false;
                         tracing::warn!(payment = %id, %why, "cannot compare a payment now, will retry");
@@ -142,19 +142,21 @@ impl ProviderComparison {
     ) -> anyhow::Result<Vec<(PaymentId, &'a ListedCharge)>> {
         let moved: Vec<_> =
             all.into_iter().filter(|(_, listed)| listed.status == ChargeStatus::Succeeded).collect();
-        let shows: Vec<uuid::Uuid> = moved.iter().map(|(id, _)| id.show().0).collect();
+        let shows: Vec<uuid::Uuid> = moved.iter().map(|(id, _)| id.journal().0).collect();
         let own: Vec<Vec<u8>> = moved.iter().map(|(id, _)| id.own().to_vec()).collect();
         let client = self.app.pool.get().await?;
         let rows = client.query(&client.prepare_cached(KNOWN).await?, &[&shows, &own]).await?;
         let is_settled =
             |row: &&Row| matches!(row.get("status"), "completed" | "refunded" | "partially_refunded");
-        let settled: HashSet<(ShowId, &[u8], i64, i64)> = rows
+        let settled: HashSet<(JournalId, &[u8], i64, i64)> = rows
             .iter()
             .filter(is_settled)
-            .map(|row| (ShowId(row.get("show_id")), row.get("own"), row.get("amount"), row.get("refunded")))
+            .map(|row| {
+                (JournalId(row.get("show_id")), row.get("own"), row.get("amount"), row.get("refunded"))
+            })
             .collect();
         let in_order = |(id, listed): &(PaymentId, &ListedCharge)| {
-            settled.contains(&(id.show(), &id.own()[..], listed.amount, listed.refunded))
+            settled.contains(&(id.journal(), &id.own()[..], listed.amount, listed.refunded))
         };
         Ok(moved.into_iter().filter(|charge| charge.1.is_disputed || !in_order(charge)).collect())
     }
@@ -164,9 +166,9 @@ impl ProviderComparison {
         id: PaymentId,
         listed: &ListedCharge,
         found: &mut Differences,
-    ) -> Result<(), SettlementError> {
-        let handle = match self.app.engine.leaders.get(id.show()).await {
-            Err(LeaderError::NoShow) => {
+    ) -> Result<(), SagaError> {
+        let handle = match self.app.engine.leaders.get(id.journal()).await {
+            Err(LeaderError::NoJournal) => {
                 let amount = listed.amount.saturating_sub(listed.refunded);
                 if amount > 0 {
                     found.stray += 1;
@@ -174,26 +176,26 @@ impl ProviderComparison {
                 }
                 let reason = "the payment's show has no journal";
                 let listing = stray::add_stray(&self.app, id, Money::new(amount, listed.currency), reason);
-                return listing.await.map_err(SettlementError::Database);
+                return listing.await.map_err(SagaError::Database);
             }
             handle => handle?,
         };
-        let look = |show: &Show| {
-            let payment = show.payments.get(&id);
-            let giving_back = payment
-                .as_ref()
-                .is_some_and(|_| show.refunds.values().any(|r| r.is_open() && show.payment_of(&r).id == id));
+        let look = |sales: &Sales| {
+            let payment = sales.payments.get(&id);
+            let giving_back = payment.as_ref().is_some_and(|_| {
+                sales.refunds.values().any(|r| r.is_open() && sales.payment_of(&r).id == id)
+            });
             (verdict(payment.as_deref(), giving_back, listed), payment.map(WithId::to_owned))
         };
         let (verdict, payment) = handle.read(look);
         if let Some(payment) = payment.as_ref().filter(|_| listed.is_disputed) {
-            saga::record_dispute(&self.app, payment.into()).await?;
+            hints::record_dispute(&self.app, &handle, payment).await?;
         }
         match (verdict, payment) {
             (Verdict::NotJournaled, Some(payment)) => {
                 found.not_journaled += 1;
                 tracing::warn!(payment = %id, status = ?payment.status, "the journal lacks a capture of the provider");
-                saga::settle_after_hint(&self.app, &handle, &payment).await.map(drop)
+                hints::follow(&self.app, &handle, id).await.map(drop)
             }
             (Verdict::Stray, _) => {
                 // Another process may lead the show now and know the payment.
@@ -201,28 +203,27 @@ impl ProviderComparison {
                 found.stray += 1;
                 let amount = listed.amount.saturating_sub(listed.refunded);
                 // Staff may return listed money at any time, so another refund could pay the customer twice.
-                if stray::update_stray(&self.app, id, amount).await.map_err(SettlementError::Database)? {
+                if stray::update_stray(&self.app, id, amount).await.map_err(SagaError::Database)? {
                     return Ok(());
                 }
                 // One server loses sales only by a restore, and then of many hours: the customer may have seen the film.
                 if common::solo::is_on() {
                     let owed = Money::new(amount, listed.currency);
                     let listing = stray::add_stray(&self.app, id, owed, stray::AFTER_BACKUP);
-                    return listing.await.map_err(SettlementError::Database);
+                    return listing.await.map_err(SagaError::Database);
                 }
                 tracing::error!(payment = %id, amount, "the provider has a payment that no journal contains; refunding it");
-                let target = Target { id, reference: listed.reference.as_deref() };
-                saga::refund_unknown_payment(&self.app, target, amount).await
+                stray::refund(&self.app, &handle, id, listed.reference.clone(), amount).await
             }
             // The provider has refunded the whole charge, so staff must not return it again.
             (Verdict::Equal, None) => {
                 let nothing = Money::new(0, listed.currency);
-                stray::add_stray(&self.app, id, nothing, "").await.map_err(SettlementError::Database)
+                stray::add_stray(&self.app, id, nothing, "").await.map_err(SagaError::Database)
             }
             (Verdict::Differs, Some(payment)) => {
                 handle.prove_current().await?;
                 // A bank can return refunded money days later.
-                if saga::recheck_refunds(&self.app, &handle, (&payment).into()).await? {
+                if recheck_refunds(&self.app, &handle, (&payment).into()).await? {
                     return Ok(());
                 }
                 found.differing += 1;
@@ -233,4 +234,20 @@ impl ProviderComparison {
             _ => Ok(()),
         }
     }
+}
+
+/// Looks the completed refunds of a payment up again. Returns whether one of them has failed.
+async fn recheck_refunds(app: &App, handle: &Handle<Sales>, payment: Target<'_>) -> Result<bool, SagaError> {
+    let completed: Vec<RefundId> = handle.read(|sales| {
+        let of = sales.refunds.values().filter(|refund| sales.payment_of(refund).id == payment.id);
+        of.filter(|refund| refund.status == RefundStatus::Completed).map(|refund| refund.id).collect()
+    });
+    let mut has_failed = false;
+    for refund in completed {
+        if let Some(Refunded::Failed(why)) = app.provider.find_refund(refund, payment).await? {
+            Driver::new(app, handle).run(Runner::bounced(refund, why)).await?;
+            has_failed = true;
+        }
+    }
+    Ok(has_failed)
 }

@@ -6,10 +6,10 @@ use common::authz::Authorized;
 use common::http::{Json, Page, Path};
 use common::{PaymentId, Problem};
 
+use super::http::load_payment;
 use super::view::RefundView;
 use crate::runtime::app::App;
 use crate::runtime::commands::with_show_headers;
-use crate::sales::access;
 
 /// List a payment's refunds
 ///
@@ -24,16 +24,10 @@ pub(super) async fn of_payment(
     authorized: Authorized,
     Path(id): Path<PaymentId>,
 ) -> Result<Response, Problem> {
-    let handle = app.show_handle(id.show(), "payment").await?;
-    let found = handle.read(|show| {
-        let payment = show.payments.get(&id)?;
-        let owner = access::owner(&authorized, id.show(), &show.reservation_of(&payment));
-        let refunds = show.refunds.values().filter(|refund| show.payment_of(refund).id == id);
-        Some((refunds.map(|refund| RefundView::of(show, refund)).collect(), owner))
+    let (handle, _) = load_payment(&app, &authorized, id).await?;
+    let items = handle.read(|sales| {
+        let refunds = sales.refunds.values().filter(|refund| sales.payment_of(refund).id == id);
+        refunds.map(|refund| RefundView::of(sales, refund)).collect()
     });
-    let Some((items, owner)) = found else {
-        return Err(handle.if_current(Problem::not_found("payment")).await);
-    };
-    authorized.require_owner(owner, "payment")?;
     Ok(with_show_headers(&handle, Json(Page { items, next_cursor: None })))
 }

@@ -4,18 +4,14 @@ use axum::extract::State;
 use axum::response::Response;
 use common::authz::Authorized;
 use common::http::{Json, Path, RequiredIdempotencyKey};
-use common::problem::ProblemDetails;
 use common::{Money, PaymentId, Problem};
-use domain::{Command, Event, ReverseHandout};
+use domain::{Event, ReverseHandout, SalesCommand};
 use http::StatusCode;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::runtime::app::App;
-use crate::runtime::commands::{
-    CallerContext, CommandOutcome, ErrorResponse, RequestOrigin, mark_replayed, send_command,
-    with_show_headers,
-};
+use crate::runtime::commands::{CallerContext, ErrorResponse, send_command};
 
 #[derive(Debug, Serialize, ToSchema)]
 pub(super) struct HandoutReversal {
@@ -36,34 +32,31 @@ pub(super) struct HandoutReversal {
     responses(
         (status = 201, description = "The handout is reversed", body = HandoutReversal,
          headers(("Idempotent-Replayed" = Option<bool>, description = "`true` for the repeated response to an earlier request"))),
-        (status = 409, description = "`no-open-shift`. `wrong-state`: nothing was handed out, or it needs a manager",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 409, description = "`no-open-shift`. `wrong-state`: nothing was handed out, or it needs a manager"),
     )
 )]
 pub(super) async fn reverse_handout(
     State(app): State<App>,
     authorized: Authorized,
-    origin: RequestOrigin,
+    caller: CallerContext,
     Path(payment): Path<PaymentId>,
     RequiredIdempotencyKey(key): RequiredIdempotencyKey,
 ) -> Result<Response, ErrorResponse> {
-    app.show_handle(payment.show(), "payment").await?;
+    app.sales(payment.journal(), "payment").await?;
     let by_manager = authorized.may_here("cinema", "write");
-    let command = Command::ReverseHandout(ReverseHandout { payment, by_manager });
+    let command = SalesCommand::ReverseHandout(ReverseHandout { payment, by_manager });
     let operation = format!("POST /v1/payments/{payment}/handout-reversals");
-    let request =
-        CallerContext::new(&authorized, origin, true).request(command, Some(&key), &operation, &())?;
-    let CommandOutcome { handle, group, repeated } = send_command(&app, payment.show(), request).await?;
-    let reversed = group.iter().flat_map(|group| &group.events).find_map(|event| match event {
+    let request = caller.request(command, Some(&key), &operation, &())?;
+    let done = send_command(&app, payment.journal(), request).await?;
+    let reversed = done.group.iter().flat_map(|group| &group.events).find_map(|event| match event {
         Event::HandoutReversed { handout, .. } => Some(handout.cash.unwrap_or(handout.amount)),
         _ => None,
     });
     let reversed = reversed.ok_or_else(|| Problem::internal("a reversal left no event"))?;
-    let view = handle.read(|show| HandoutReversal {
+    let view = done.handle.read(|sales| HandoutReversal {
         payment_id: payment,
-        reversed: show.plan.money(reversed),
-        owed: show.plan.money(show.payments.get(&payment).map_or(0, |payment| payment.rounded().owed)),
+        reversed: sales.money(reversed),
+        owed: sales.money(sales.payments.get(&payment).map_or(0, |payment| payment.rounded().owed)),
     });
-    let response = with_show_headers(&handle, (StatusCode::CREATED, Json(view)));
-    Ok(if repeated { mark_replayed(response) } else { response })
+    Ok(done.respond((StatusCode::CREATED, Json(view))))
 }

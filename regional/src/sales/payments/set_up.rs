@@ -2,7 +2,6 @@
 
 use axum::extract::State;
 use common::http::{Json, Path};
-use common::problem::ProblemDetails;
 use common::{CinemaId, Problem};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -33,8 +32,7 @@ async fn account_of(app: &App, id: CinemaId) -> Result<Option<String>, Problem> 
     params(("id" = CinemaId, Path)),
     responses(
         (status = 200, description = "The account", body = PaymentAccount),
-        (status = 421, description = "`not-owner`: the cinema's home region did not respond",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 421, description = "`not-owner`: the cinema's home region did not respond"),
     )
 )]
 pub(super) async fn read(
@@ -54,8 +52,7 @@ pub(super) async fn read(
     params(("id" = CinemaId, Path)),
     responses(
         (status = 200, description = "The result, also of a check that failed", body = KeyCheck),
-        (status = 421, description = "`not-owner`: the cinema's home region did not respond",
-         body = ProblemDetails, content_type = "application/problem+json"),
+        (status = 421, description = "`not-owner`: the cinema's home region did not respond"),
     )
 )]
 pub(super) async fn check(

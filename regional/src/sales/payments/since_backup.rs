@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use common::{Money, PaymentId, RegionName, ShowId};
+use common::{JournalId, Money, PaymentId, RegionName};
 use deadpool_postgres::Pool;
-use domain::Show;
-use engine::journal::Journal;
+use domain::{JournalState, Sales};
+use engine::journal::JournalStore;
 use jiff::{SignedDuration, Timestamp};
 
 use super::provider_comparison::{Verdict, verdict};
@@ -51,14 +51,14 @@ pub async fn compare(
     region: &RegionName,
     taken_at: Timestamp,
 ) -> anyhow::Result<Comparison> {
-    let mut charges = BTreeMap::<ShowId, BTreeMap<PaymentId, ListedCharge>>::new();
+    let mut charges = BTreeMap::<JournalId, BTreeMap<PaymentId, ListedCharge>>::new();
     let (mut after, mut is_complete) = (None, true);
     loop {
         let page = provider.changed(taken_at - OVERLAP, after).await?;
         is_complete &= !page.has_gap;
         for listed in page.charges {
-            if let Some(id) = listed.id.parse::<PaymentId>().ok().filter(|id| id.show().is_home(region)) {
-                charges.entry(id.show()).or_default().insert(id, listed);
+            if let Some(id) = listed.id.parse::<PaymentId>().ok().filter(|id| id.journal().is_home(region)) {
+                charges.entry(id.journal()).or_default().insert(id, listed);
             }
         }
         after = page.next;
@@ -66,13 +66,14 @@ pub async fn compare(
             break;
         }
     }
-    let (journal, mut lost) = (Journal::new(pool.clone()), Vec::new());
+    let (journal, mut lost) = (JournalStore::new(pool.clone()), Vec::new());
     for (id, charges) in charges {
-        let show = match journal.last(id).await? {
+        let state = match journal.last(id).await? {
             0 => None,
-            last => journal.fold_on(id, None, last).await?,
+            last => journal.state_at(id, None, last).await?,
         };
-        lost.extend(charges.into_iter().filter_map(|(id, listed)| lost_of(show.as_ref(), id, listed)));
+        let sales = state.as_ref().and_then(JournalState::sales);
+        lost.extend(charges.into_iter().filter_map(|(id, listed)| lost_of(sales, id, listed)));
     }
     for sale in lost.iter().filter(|lost| lost.loss == Loss::Sale) {
         stray::insert(pool, region, sale.payment, sale.amount, stray::AFTER_BACKUP).await?;
@@ -81,16 +82,17 @@ pub async fn compare(
     Ok(Comparison { lost, is_complete })
 }
 
-fn lost_of(show: Option<&Show>, id: PaymentId, listed: ListedCharge) -> Option<Lost> {
-    let payment = show.and_then(|show| show.payments.get(&id));
+fn lost_of(sales: Option<&Sales>, id: PaymentId, listed: ListedCharge) -> Option<Lost> {
+    let payment = sales.and_then(|sales| sales.payments.get(&id));
     let (loss, amount) = match verdict(payment.as_deref(), true, &listed) {
         Verdict::Equal => return None,
         Verdict::Stray => (Loss::Sale, listed.amount - listed.refunded),
         Verdict::NotJournaled => (Loss::Outcome, listed.amount),
         Verdict::Differs => (Loss::Refund, listed.refunded - payment?.refunded_by_provider()),
     };
-    let named =
-        |show: &Show| (show.plan.facts.title.clone(), local_text(show.starts_at, &show.plan.facts.time_zone));
+    let named = |sales: &Sales| {
+        (sales.heading.title.clone(), local_text(sales.heading.starts_at, &sales.heading.time_zone))
+    };
     let amount = Money::new(amount, listed.currency);
-    Some(Lost { loss, payment: id, reference: listed.reference, amount, show: show.map(named) })
+    Some(Lost { loss, payment: id, reference: listed.reference, amount, show: sales.map(named) })
 }

@@ -1,31 +1,31 @@
 //! Keeps a hold payable whose partial payments leave less than the provider charges.
 
 use common::{RefundId, ReservationId, clock};
-use domain::{Command, CommandRequest, Reservation};
-use engine::leaders::{CommandResult, LeaderError, ShowHandle};
+use domain::{CommandRequest, Reservation, Sales, ShowCommand};
+use engine::leaders::{CommandResult, Handle, LeaderError};
 
-use super::saga;
 use crate::runtime::app::App;
+use crate::runtime::sagas;
 
 /// Returns enough to the gift cards of the reservation that `minimum` is due. A refusal is left to the payment that follows,
 /// which gets the same one.
 pub(super) async fn raise(
     app: &App,
-    handle: &ShowHandle,
+    handle: &Handle<Sales>,
     (id, reservation): (ReservationId, &Reservation),
     minimum: i64,
 ) -> Result<(), LeaderError> {
-    let (due, paid) = handle.read(|show| (show.due_minor(reservation), show.paid_minor(reservation)));
+    let (due, paid) = handle.read(|sales| (sales.due_minor(reservation), sales.paid_minor(reservation)));
     if paid == 0 || !(1..minimum).contains(&due) {
         return Ok(());
     }
-    let refund = RefundId::new(id.show(), clock::now(), rand::random());
-    let command = Command::RaiseDue { reservation: id, minimum, refund };
-    let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
+    let refund = RefundId::new(id.journal(), clock::now(), rand::random());
+    let command = ShowCommand::RaiseDue { reservation: id, minimum, refund };
+    let request = CommandRequest::new(command.into());
     if let (handle, CommandResult::Done { group, .. }) =
-        app.engine.leaders.execute(id.show(), request).await?
+        app.engine.leaders.dispatch(id.journal(), request).await?
     {
-        saga::execute_refunds(app, &handle, &group, false).await;
+        sagas::follow_up(app, &handle, &group, false).await;
     }
     Ok(())
 }

@@ -3,8 +3,12 @@
 use anyhow::Context;
 use common::{Money, PaymentId, RegionName};
 use deadpool_postgres::Pool;
+use domain::Sales;
+use domain::work::{Refunded, Reply, Runner};
+use engine::leaders::Handle;
 
 use crate::runtime::app::App;
+use crate::runtime::sagas::{Driver, SagaError};
 
 /// The reason of a charge whose sale a restore has lost.
 pub(super) const AFTER_BACKUP: &str = "sold_after_backup";
@@ -23,10 +27,10 @@ pub(super) async fn add_stray(
 ) -> anyhow::Result<()> {
     if amount.amount == 0 {
         let delete = "DELETE FROM stray_charges WHERE show_id = $1 AND own = $2 AND refunded_at IS NULL";
-        app.pool.get().await?.execute(delete, &[&payment.show().0, &payment.own().to_vec()]).await?;
+        app.pool.get().await?.execute(delete, &[&payment.journal().0, &payment.own().to_vec()]).await?;
         return Ok(());
     }
-    let home = app.home_region(payment.show()).context("a payment of an unknown region")?;
+    let home = app.home_region(payment.journal()).context("a payment of an unknown region")?;
     insert(&app.pool, &home, payment, amount, reason).await
 }
 
@@ -38,9 +42,9 @@ pub(super) async fn insert(
     reason: &str,
 ) -> anyhow::Result<()> {
     let client = pool.get().await?;
-    let (show, own) = (payment.show().0, payment.own().to_vec());
+    let (journal, own) = (payment.journal().0, payment.own().to_vec());
     let currency = amount.currency.to_string();
-    client.execute(ADD_STRAY, &[&show, &own, &home.as_str(), &amount.amount, &currency, &reason]).await?;
+    client.execute(ADD_STRAY, &[&journal, &own, &home.as_str(), &amount.amount, &currency, &reason]).await?;
     Ok(())
 }
 
@@ -51,6 +55,27 @@ UPDATE stray_charges SET amount = CASE WHEN refunded_at IS NULL THEN $3::bigint 
 /// Updates what is still owed for a charge. Returns whether the charge is listed, or was refunded manually.
 pub(super) async fn update_stray(app: &App, payment: PaymentId, amount: i64) -> anyhow::Result<bool> {
     let client = app.pool.get().await?;
-    let (show, own) = (payment.show().0, payment.own().to_vec());
-    Ok(client.execute(UPDATE_STRAY, &[&show, &own, &amount]).await? > 0)
+    let (journal, own) = (payment.journal().0, payment.own().to_vec());
+    Ok(client.execute(UPDATE_STRAY, &[&journal, &own, &amount]).await? > 0)
+}
+
+/// If the provider rejects the refund, the money is listed as owed.
+pub(super) async fn refund(
+    app: &App,
+    handle: &Handle<Sales>,
+    payment: PaymentId,
+    reference: Option<String>,
+    amount: i64,
+) -> Result<(), SagaError> {
+    let amount = handle.read(|sales| sales.money(amount));
+    match Driver::new(app, handle).run(Runner::stray(payment, reference, amount)).await? {
+        Reply::Refund(Some(Refunded::Done)) => app.metrics.refund(true),
+        Reply::Refund(Some(Refunded::Failed(why))) => {
+            app.metrics.refund(false);
+            let reason = format!("no journal contains the payment, and its refund failed: {why}");
+            add_stray(app, payment, amount, &reason).await.map_err(SagaError::Database)?;
+        }
+        _ => {}
+    }
+    Ok(())
 }

@@ -1,10 +1,10 @@
 //! Payments and refunds as the API represents them.
 
 use anyhow::Context;
-use common::{Money, PaymentId, RefundId, ReservationId, ShowId, clock};
-use domain::steps::payment_deadline;
+use common::{JournalId, Money, PaymentId, RefundId, ReservationId, clock};
+use domain::work::payment_deadline;
 use domain::{
-    DisputeStatus, FirstResult, Method, Moment, Payment, PaymentStatus, Refund, RefundStatus, Show, WithId,
+    DisputeStatus, FirstResult, Method, Moment, Payment, PaymentStatus, Refund, RefundStatus, Sales, WithId,
 };
 use jiff::Timestamp;
 use serde::Serialize;
@@ -17,7 +17,7 @@ use crate::sales::list::named;
 pub struct PaymentView {
     pub id: PaymentId,
     pub reservation_id: ReservationId,
-    pub show_id: ShowId,
+    pub show_id: JournalId,
     pub method: Method,
     pub status: PaymentStatus,
     pub amount: Money,
@@ -45,18 +45,18 @@ pub struct PaymentView {
 }
 
 impl PaymentView {
-    pub fn of(show: &Show, payment: WithId<'_, Payment>) -> Self {
+    pub fn of(sales: &Sales, payment: WithId<'_, Payment>) -> Self {
         let rounded = payment.rounded();
         Self {
             id: payment.id,
-            reservation_id: show.reservation_of(&payment).id,
-            show_id: show.plan.facts.show,
+            reservation_id: sales.reservation_of(&payment).id,
+            show_id: sales.id(),
             method: payment.method,
             status: payment.status,
-            amount: show.plan.money(rounded.amount),
-            rounding: show.plan.money(rounded.rounding),
-            refunded: show.plan.money(rounded.refunded),
-            owed: show.plan.money(rounded.owed),
+            amount: sales.money(rounded.amount),
+            rounding: sales.money(rounded.rounding),
+            refunded: sales.money(rounded.refunded),
+            owed: sales.money(rounded.owed),
             reversible: payment.last_handout().is_some(),
             dispute: payment.dispute_status(),
             reason: payment.failure().map(str::to_owned),
@@ -69,14 +69,14 @@ impl PaymentView {
 
     /// Builds the view from the payment's row in the read model and the show's currency.
     pub fn stored(row: &Row) -> anyhow::Result<Self> {
-        let show = ShowId(row.get("show_id"));
+        let journal = JournalId(row.get("show_id"));
         let currency = row.get::<_, &str>("currency").parse()?;
         let money = |column: &str| Money::new(row.get(column), currency);
         Ok(Self {
-            id: PaymentId::of(show, row.get("own")).context("an id has the wrong length")?,
-            reservation_id: ReservationId::of(show, row.get("reservation"))
+            id: PaymentId::of(journal, row.get("own")).context("an id has the wrong length")?,
+            reservation_id: ReservationId::of(journal, row.get("reservation"))
                 .context("an id has the wrong length")?,
-            show_id: show,
+            show_id: journal,
             method: named(row.get("method"))?,
             status: named(row.get("status"))?,
             amount: money("amount"),
@@ -94,7 +94,7 @@ impl PaymentView {
     }
 
     /// The payment as it was in the first response, whatever happened later.
-    pub fn first(show: &Show, payment: WithId<'_, Payment>, first: &FirstResult) -> Self {
+    pub fn first(sales: &Sales, payment: WithId<'_, Payment>, first: &FirstResult) -> Self {
         let status = match first {
             FirstResult::Pending => PaymentStatus::Pending,
             FirstResult::Completed => PaymentStatus::Completed,
@@ -102,7 +102,7 @@ impl PaymentView {
         };
         let settled_at =
             if status == PaymentStatus::Pending { None } else { payment.settled_at.map(Moment::time) };
-        let nothing = show.plan.money(0);
+        let nothing = sales.money(0);
         let updated_at = settled_at.unwrap_or(payment.started_at.time());
         Self {
             status,
@@ -112,7 +112,7 @@ impl PaymentView {
             owed: nothing,
             reversible: false,
             dispute: None,
-            ..Self::of(show, payment)
+            ..Self::of(sales, payment)
         }
     }
 }
@@ -128,10 +128,10 @@ pub struct PaymentAction {
 }
 
 impl PaymentAction {
-    pub(super) fn of(show: &Show, id: PaymentId, url: Option<String>) -> Option<Self> {
+    pub(super) fn of(sales: &Sales, id: PaymentId, url: Option<String>) -> Option<Self> {
         let url = url.filter(|url| is_web_url(url))?;
-        let payment = show.payments.get(&id).filter(|payment| payment.is_open())?;
-        let left = payment_deadline(show, &payment).duration_since(clock::now());
+        let payment = sales.payments.get(&id).filter(|payment| payment.is_open())?;
+        let left = payment_deadline(sales, &payment).duration_since(clock::now());
         Some(Self { url, expires_in_seconds: left.as_secs().max(0) })
     }
 }
@@ -158,14 +158,14 @@ pub struct RefundView {
 }
 
 impl RefundView {
-    pub fn of(show: &Show, refund: WithId<'_, Refund>) -> Self {
-        let payment = show.payment_of(&refund);
+    pub fn of(sales: &Sales, refund: WithId<'_, Refund>) -> Self {
+        let payment = sales.payment_of(&refund);
         Self {
             id: refund.id,
             payment_id: payment.id,
-            reservation_id: Some(show.reservation_of(&payment).id),
+            reservation_id: Some(sales.reservation_of(&payment).id),
             status: refund.shown_status(),
-            amount: show.plan.money(refund.cash()),
+            amount: sales.money(refund.cash()),
             reason: refund.reason.to_string(),
             created_at: refund.at.time(),
             updated_at: refund.updated_at.time(),

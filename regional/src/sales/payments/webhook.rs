@@ -13,8 +13,9 @@ use domain::WithId;
 use engine::leaders::LeaderError;
 use http::{HeaderMap, StatusCode};
 
-use super::saga::{self, SettlementError};
+use super::hints;
 use crate::runtime::app::App;
+use crate::runtime::sagas::SagaError;
 
 /// Report a change of a payment
 ///
@@ -47,12 +48,12 @@ pub async fn receive(
     };
     match settle(&app, id, app.provider.is_dispute_event(&event)).await {
         Ok(()) => Ok(StatusCode::NO_CONTENT),
-        Err(SettlementError::Leader(LeaderError::NoShow | LeaderError::Archived)) => {
+        Err(SagaError::Leader(LeaderError::NoJournal | LeaderError::Archived)) => {
             // If the money is ours, the comparison with the provider finds it.
             tracing::warn!(payment = %id, "a webhook about a payment that no journal contains");
             Ok(StatusCode::NO_CONTENT)
         }
-        Err(SettlementError::Leader(error)) => Err(error.into()),
+        Err(SagaError::Leader(error)) => Err(error.into()),
         Err(error) => {
             tracing::warn!(payment = %id, %error, "cannot process a webhook now");
             Err(Problem::unavailable("provider-unavailable", "the provider's books cannot be read now", 5))
@@ -60,18 +61,18 @@ pub async fn receive(
     }
 }
 
-async fn settle(app: &App, id: PaymentId, is_about_dispute: bool) -> Result<(), SettlementError> {
-    let handle = app.engine.leaders.get(id.show()).await?;
-    let Some(payment) = handle.read(|show| show.payments.get(&id).map(WithId::to_owned)) else {
+async fn settle(app: &App, id: PaymentId, is_about_dispute: bool) -> Result<(), SagaError> {
+    let handle = app.engine.leaders.get(id.journal()).await?;
+    let Some(payment) = handle.read(|sales| sales.payments.get(&id).map(WithId::to_owned)) else {
         // Only the present leader may decide that the payment does not exist, because the provider does not repeat a
         // webhook after that.
         handle.prove_current().await?;
-        return Err(LeaderError::NoShow.into());
+        return Err(LeaderError::NoJournal.into());
     };
     // The capture comes first, because the journal ignores the dispute of a pending payment.
-    saga::settle_after_hint(app, &handle, &payment).await?;
+    hints::follow(app, &handle, id).await?;
     if is_about_dispute {
-        saga::record_dispute(app, (&payment).into()).await?;
+        hints::record_dispute(app, &handle, &payment).await?;
     }
     Ok(())
 }

@@ -2,7 +2,7 @@
 //! (<https://docs.stripe.com/currencies>).
 
 use common::{Currency, Money};
-use domain::steps::ProviderError;
+use domain::work::ProviderError;
 
 /// An amount that Stripe cannot represent is refused, never rounded.
 pub fn to_stripe(Money { amount, currency }: Money) -> Result<i64, ProviderError> {

@@ -1,8 +1,7 @@
 //! Lists changed charges for the comparison with the journals. Stripe has no such list, so the pages are, for each
 //! account, the new charges and then the charges of events that the platform has not caused.
 
-use domain::refund_steps::Refunded;
-use domain::steps::{ChargeStatus, ProviderError};
+use domain::work::{ChargeStatus, ProviderError, Refunded};
 use jiff::Timestamp;
 
 use super::amounts::from_stripe;

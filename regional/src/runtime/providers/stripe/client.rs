@@ -8,7 +8,7 @@ use common::backoff::Backoff;
 use common::config::Secret;
 use common::https;
 use common::telemetry::Span;
-use domain::steps::ProviderError;
+use domain::work::ProviderError;
 use http::{HeaderMap, StatusCode, header};
 use serde::de::DeserializeOwned;
 

@@ -3,12 +3,10 @@
 //! Invariant: they depend only on the sale and the options, never on the clock or the process, because Stripe refuses
 //! an idempotency key that returns with other parameters.
 
-use std::sync::LazyLock;
-
-use common::language::{Translations, accepted};
-use domain::steps::ProviderError;
+use common::language::accepted;
+use domain::work::ProviderError;
 use jiff::SignedDuration;
-use serde::Deserialize;
+use locales::Locale;
 
 use super::amounts;
 use crate::runtime::providers::{ChargeOptions, Sale};
@@ -29,19 +27,6 @@ const LOCALES: &str = "ar bg cs da de el en en-GB es es-419 et fi fil fr fr-CA h
 
 pub const EMAIL: &str = "customer_email";
 
-/// `texts/checkout.toml` describes them.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Texts {
-    booking: String,
-    deadline: String,
-}
-
-static TEXTS: LazyLock<Translations<Texts>> = LazyLock::new(|| {
-    let texts = toml::from_str(include_str!("../../../../texts/checkout.toml"));
-    Translations::new(texts.expect("a test reads the same constant"))
-});
-
 pub type Form = Vec<(&'static str, String)>;
 
 /// A PaymentIntent for the customer's token.
@@ -61,7 +46,7 @@ pub fn intent(sale: &Sale, options: ChargeOptions<'_>) -> Result<Form, ProviderE
 pub fn session(sale: &Sale, options: ChargeOptions<'_>) -> Result<Form, ProviderError> {
     let return_url = options.return_url.unwrap_or_default();
     let locale = locale(&sale.payer.languages);
-    let texts = TEXTS.find(locale).unwrap_or(TEXTS.english());
+    let texts = Locale::negotiate([locale]);
     let (earliest, latest) = (sale.started_at + SHORTEST_SESSION, sale.started_at + LONGEST_SESSION);
     let mut form = vec![
         ("mode", "payment".into()),
@@ -71,7 +56,7 @@ pub fn session(sale: &Sale, options: ChargeOptions<'_>) -> Result<Form, Provider
         ("line_items[0][price_data][product_data][name]", sale.title.clone()),
         (
             "line_items[0][price_data][product_data][description]",
-            texts.booking.replace("{reference}", &sale.booking),
+            texts.format("checkout.booking", &[("reference", &sale.booking)]),
         ),
         ("client_reference_id", sale.booking.clone()),
         ("metadata[marquee_payment]", sale.payment.to_string()),
@@ -83,7 +68,10 @@ pub fn session(sale: &Sale, options: ChargeOptions<'_>) -> Result<Form, Provider
         ("success_url", return_url.into()),
         ("cancel_url", return_url.into()),
         ("expires_at", sale.deadline.timestamp().clamp(earliest, latest).as_second().to_string()),
-        ("custom_text[submit][message]", sale.deadline.strftime(&texts.deadline).to_string()),
+        (
+            "custom_text[submit][message]",
+            sale.deadline.strftime(&texts.text("checkout.deadline")).to_string(),
+        ),
         ("locale", locale.into()),
     ];
     form.extend(sale.payer.email.clone().map(|email| (EMAIL, email)));
@@ -105,8 +93,6 @@ fn locale(languages: &str) -> &'static str {
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeMap;
-
     use super::*;
 
     #[test]
@@ -124,13 +110,12 @@ mod tests {
 
     #[test]
     fn every_language_names_the_booking_and_the_time() {
-        let all: BTreeMap<String, Texts> =
-            toml::from_str(include_str!("../../../../texts/checkout.toml")).unwrap();
         let time: jiff::Zoned = "2026-03-02T19:42:59[Europe/Berlin]".parse().unwrap();
-        for (language, texts) in all {
-            let text = time.strftime(&texts.deadline).to_string();
+        for texts in Locale::all() {
+            let text = time.strftime(&texts.text("checkout.deadline")).to_string();
             assert!(["19", "42", "CET", "2026"].iter().all(|part| text.contains(part)), "{text}");
-            assert!(texts.booking.contains("{reference}") && locale(&language) == language, "{language}");
+            let booking = texts.format("checkout.booking", &[("reference", "K7QM")]);
+            assert!(booking.contains("K7QM") && locale(texts.tag()) == texts.tag(), "{booking}");
         }
     }
 }

@@ -3,7 +3,7 @@
 //! The status says whether a dispute has ended, and its balance transactions say who has the money: a `prevented`
 //! dispute may have returned it to the customer, and a `lost` one only a part.
 
-use domain::steps::ProviderError;
+use domain::work::ProviderError;
 use domain::{Dispute, DisputeStatus};
 use serde::Deserialize;
 

@@ -22,8 +22,7 @@ use std::ops::Range;
 use common::config::Secret;
 use common::{CinemaId, CompanyId, Money, RefundId};
 use domain::Dispute;
-use domain::refund_steps::Refunded;
-use domain::steps::{Charge, ProviderError};
+use domain::work::{Charge, ProviderError, Refunded};
 use http::HeaderMap;
 use jiff::Timestamp;
 

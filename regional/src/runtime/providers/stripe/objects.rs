@@ -1,8 +1,7 @@
 //! The fields of Stripe's objects that the adapter reads. A status that it does not know counts as pending.
 
 use common::PaymentId;
-use domain::refund_steps::Refunded;
-use domain::steps::{Charge, ChargeStatus};
+use domain::work::{Charge, ChargeStatus, Refunded};
 use serde::Deserialize;
 
 #[derive(Deserialize)]

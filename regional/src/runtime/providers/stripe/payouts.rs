@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use common::Money;
-use domain::steps::ProviderError;
+use domain::work::ProviderError;
 use jiff::Timestamp;
 use serde::Deserialize;
 

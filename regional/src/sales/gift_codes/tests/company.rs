@@ -2,12 +2,13 @@
 
 use common::GiftCodeId;
 use domain::Key;
-use domain::book::{Issue, PaidWith, Worth};
+use domain::gift_book::{Issue, PaidWith, Worth};
 use engine::testing::wait_until;
 use tokio_util::sync::CancellationToken;
 
 use super::*;
 use crate::sales::gift_codes::code::Code;
+use crate::testing::box_office::named;
 
 async fn balance(office: &BoxOffice, cinema: CinemaId, issued: &Answer) -> Value {
     let listed = office.sign_in("manager").get(&format!("/v1/cinemas/{cinema}/gift-codes")).await.body;
@@ -100,7 +101,8 @@ async fn a_code_of_release_2_is_found_and_a_wrong_one_asks_no_other_book_twice()
         currency: "EUR".parse().unwrap(),
         worth: Worth::GiftCard { amount: 900, paid_with: PaidWith::Invoice },
     };
-    calls::execute(app, book, BookCommand::Issue(issued)).await.unwrap();
+    let call = BookCall::Execute { command: BookCommand::Issue(issued), by: None, from: None };
+    forward::call(app, book, &call).await.unwrap();
     let find = async |code: &Code| {
         ann.send("POST", "/v1/gift-codes/lookup", "k", json!({"cinema_id": cinema, "code": code.reveal()}))
             .await

@@ -4,14 +4,14 @@
 use common::config::Secret;
 use common::webhook_signature::SigningSecret;
 use common::{Money, PaymentId, RefundId, ShowId, clock};
-use domain::WithId;
-use domain::refund_steps::Refunded;
+use domain::work::{Job, Refunded};
 use engine::testing::{owned_by, region, wait_until};
 use jiff::SignedDuration;
 use serde_json::{Value, json};
 use tokio_util::sync::CancellationToken;
 
-use crate::sales::payments::{ProviderComparison, Reconciler, saga};
+use crate::sales::payments::ProviderComparison;
+use crate::sales::reconciler;
 use crate::testing::box_office::{BoxOffice, Caller};
 use crate::testing::provider::WAITING;
 use crate::testing::{Answer, NoProvider, TestRegion, WEBHOOK_SECRET};
@@ -58,11 +58,10 @@ async fn a_payment_that_waits_for_the_bank_ends_at_its_deadline() {
     let waiting = customer.pay("2", held.id(), WAITING).await;
     let id: PaymentId = waiting.id().parse().unwrap();
     let app = &office.region.app;
-    let handle = app.engine.leaders.get(office.show).await.unwrap();
-    let payment = handle.read(|show| show.payments.get(&id).map(WithId::to_owned)).unwrap();
+
     let settle = async |after_mins| {
         let now = clock::now() + SignedDuration::from_mins(after_mins);
-        saga::settle(app, &handle, &payment, now).await.unwrap();
+        assert!(reconciler::settle(app, id.journal(), Job::Payment(id), now).await);
         let body = customer.get(&format!("/v1/payments/{id}")).await.body;
         (body["status"].clone(), body["reason"].clone())
     };
@@ -70,7 +69,7 @@ async fn a_payment_that_waits_for_the_bank_ends_at_its_deadline() {
     assert_eq!(settle(9).await, (json!("pending"), Value::Null));
     assert_eq!(settle(10).await, (json!("failed"), json!("expired")));
     assert!(
-        handle.read(|show| show.next_deadline()).is_some(),
+        app.engine.leaders.get(id.journal()).await.unwrap().read(domain::Sales::next_deadline).is_some(),
         "the seats become free at the end of the hold"
     );
 }
@@ -81,10 +80,10 @@ async fn a_payment_that_waits_for_the_bank_is_stuck_only_while_the_provider_does
     let customer = office.sign_in("customer");
     let held = customer.reserve("1", &["A1"]).await;
     let id: PaymentId = customer.pay("2", held.id(), WAITING).await.id().parse().unwrap();
-    let reconciler = Reconciler::new(office.region.app.clone());
-    assert_eq!(reconciler.settle(id).await, None);
+    let app = &office.region.app;
+    assert!(reconciler::settle(app, id.journal(), Job::Payment(id), clock::now()).await);
     office.provider.lose_responses(true);
-    assert_eq!(reconciler.settle(id).await, Some(id));
+    assert!(!reconciler::settle(app, id.journal(), Job::Payment(id), clock::now()).await);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -99,19 +98,22 @@ async fn a_refund_that_takes_days_is_sent_once_and_is_not_stuck() {
     let app = &office.region.app;
     let handle = app.engine.leaders.get(office.show).await.unwrap();
     let reconcile = async || {
-        saga::execute_refund(app, &handle, refund, true).await.unwrap();
-        handle.read(|show| show.refunds.get(&refund).unwrap().is_open())
+        assert!(reconciler::settle(app, refund.journal(), Job::Refund(refund), clock::now()).await);
+        handle.read(|show| show.sales.refunds.get(&refund).unwrap().is_open())
     };
     for _ in 0..3 {
         assert!(reconcile().await);
     }
-    let reconciler = Reconciler::new(app.clone());
     for (days, is_silent, is_stuck) in
         [(13, false, false), (15, false, true), (0, true, true), (0, false, false)]
     {
         office.provider.lose_responses(is_silent);
         let now = clock::now() + SignedDuration::from_hours(24 * days);
-        assert_eq!(reconciler.execute_refund(refund, now).await.is_some(), is_stuck, "after {days} days");
+        assert_eq!(
+            !reconciler::settle(app, refund.journal(), Job::Refund(refund), now).await,
+            is_stuck,
+            "after {days} days"
+        );
     }
     // This provider refunds again when it gets the same refund twice.
     assert_eq!(office.provider.refunds(), 1);
@@ -125,8 +127,8 @@ async fn a_refund_that_takes_days_is_sent_once_and_is_not_stuck() {
     office.provider.lose_responses(true);
     customer.send("POST", &format!("{path}/cancel"), "2", json!({})).await;
     office.provider.lose_responses(false);
-    let open = handle.read(|show| show.refunds.values().find(|refund| refund.is_open()).map(|r| r.id));
-    saga::execute_refund(app, &handle, open.unwrap(), true).await.unwrap();
+    let open = handle.read(|show| show.sales.refunds.values().find(|refund| refund.is_open()).map(|r| r.id));
+    assert!(reconciler::settle(app, open.unwrap().journal(), Job::Refund(open.unwrap()), clock::now()).await);
     assert_eq!(office.provider.totals(), (2000, 2000));
 }
 

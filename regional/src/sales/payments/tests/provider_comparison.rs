@@ -4,10 +4,11 @@ use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex};
 
-use common::{Money, PaymentId, RefundId, ReservationId, ShowId, clock};
-use domain::refund_steps::Refunded;
-use domain::steps::{Charge, ChargeStatus, ProviderError};
-use domain::{Command, CommandRequest, Event, Method, Outcome, Payment, PaymentStatus, Show, StartPayment};
+use common::{JournalId, Money, PaymentId, RefundId, ReservationId, ShowId, clock};
+use domain::work::{Charge, ChargeStatus, ProviderError, Refunded};
+use domain::{
+    CommandRequest, Event, Method, Outcome, Payment, PaymentStatus, SalesCommand, Show, StartPayment,
+};
 use engine::leaders::CommandResult;
 use engine::testing::{database, owned_by, reserve_seat, show};
 use jiff::{SignedDuration, Timestamp};
@@ -96,9 +97,9 @@ impl Provider for Books {
     }
 }
 
-async fn execute(app: &App, show: ShowId, command: Command) {
+async fn execute(app: &App, journal: JournalId, command: SalesCommand) {
     let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
-    let (_, answer) = app.engine.leaders.execute(show, request).await.unwrap();
+    let (_, answer) = app.engine.leaders.execute(journal, request).await.unwrap();
     assert!(matches!(answer, CommandResult::Done { .. }), "{answer:?}");
 }
 
@@ -115,16 +116,16 @@ async fn begun(app: &App, show: ShowId, seat: &str) -> (PaymentId, i64) {
     let token = Some("tok".to_owned());
     let chance = rand::random();
     let start = StartPayment { id, reservation, method: Method::Card, token, limit: None, chance };
-    execute(app, show, Command::StartPayment(start)).await;
+    execute(app, id.journal(), SalesCommand::StartPayment(start)).await;
     let handle = app.engine.leaders.get(show).await.unwrap();
-    (id, handle.read(|show| show.payments.get(&id).unwrap().amount))
+    (id, handle.read(|show| show.sales.payments.get(&id).unwrap().amount))
 }
 
 async fn settled(app: &App, id: PaymentId, outcome: Outcome) {
-    let show = id.show();
+    let show = id.journal();
     let refund = RefundId::new(show, clock::now(), rand::random());
     let chance = rand::random();
-    execute(app, show, Command::SettlePayment { payment: id, outcome, chance, refund }).await;
+    execute(app, id.journal(), SalesCommand::SettlePayment { payment: id, outcome, chance, refund }).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -162,7 +163,7 @@ async fn unrecorded_charges_are_found_and_unexplained_differences_are_counted() 
     let handle = app.engine.leaders.get(id).await.unwrap();
     for payment in [open, late] {
         let (status, unclaimed, refunded) = handle
-            .read(|show| show.payments.get(&payment).map(|p| (p.status, p.unclaimed, p.refunded)))
+            .read(|show| show.sales.payments.get(&payment).map(|p| (p.status, p.unclaimed, p.refunded)))
             .unwrap();
         assert_ne!(status, PaymentStatus::Failed);
         assert_ne!(status, PaymentStatus::Pending);
@@ -172,7 +173,7 @@ async fn unrecorded_charges_are_found_and_unexplained_differences_are_counted() 
     }
     assert_eq!(books.refunded(stray), price, "a payment without a reservation is refunded");
     assert_eq!(books.refunded(differing), 1, "differing amounts are left to an operator");
-    let returned = |show: &Show| show.strays.iter().copied().collect::<Vec<_>>();
+    let returned = |show: &Show| show.sales.strays.iter().copied().collect::<Vec<_>>();
     assert_eq!(handle.read(returned), [stray], "the journal contains the refund");
     let again = sweep.pass(clock::now()).await.unwrap();
     assert_eq!(again, Differences { not_journaled: 0, stray: 0, differing: 1 });
@@ -192,14 +193,18 @@ async fn an_unknown_charge_is_refunded_once_under_one_key_despite_retries() {
         assert_eq!(sweep.pass(clock::now()).await.unwrap().stray, 1);
         assert_eq!(books.refunded(stray), 0);
     }
-    let seq = app.engine.leaders.get(id).await.unwrap().read(|show| show.seq);
+    let seq = app.engine.leaders.get(id).await.unwrap().read(|show| show.head.seq);
     books.falls_silent(false);
     for _ in 0..2 {
         sweep.pass(clock::now()).await.unwrap();
         assert_eq!(books.refunded(stray), 700);
     }
     let handle = app.engine.leaders.get(id).await.unwrap();
-    assert_eq!(handle.read(|show| (show.seq, show.strays.len())), (seq, 1), "it is journaled only once");
+    assert_eq!(
+        handle.read(|show| (show.head.seq, show.sales.strays.len())),
+        (seq, 1),
+        "it is journaled only once"
+    );
 }
 
 #[test]
@@ -221,7 +226,7 @@ fn a_pending_refund_is_not_a_difference() {
     assert_eq!(verdict(None, false, &succeeded(5, 5)), Verdict::Equal, "it was refunded");
     let mut stage = domain::testing::Stage::new();
     let (_, id) = stage.buy(common::UserId::new(), &["A3"]);
-    let mut payment: Payment = (*stage.show.payments.get(&id).unwrap()).clone();
+    let mut payment: Payment = (*stage.state.sales.payments.get(&id).unwrap()).clone();
     let price = payment.amount;
     assert_eq!(verdict(Some(&payment), false, &succeeded(price, 0)), Verdict::Equal);
     assert_eq!(verdict(Some(&payment), false, &succeeded(price, 1)), Verdict::Differs);

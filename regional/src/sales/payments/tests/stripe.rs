@@ -1,7 +1,8 @@
 //! Charges, refunds, disputes and payouts at Stripe.
 
-use common::{PaymentId, clock};
-use domain::{Command, CommandRequest, Method, Outcome, StartPayment, WithId};
+use common::{PaymentId, RefundId, clock};
+use domain::work::{Job, Reply, Runner, Trigger};
+use domain::{CommandRequest, Method, Outcome, SalesCommand, StartPayment, WithId};
 use engine::testing::{show_with, wait_until};
 use jiff::Timestamp;
 use serde_json::{Value, json};
@@ -9,7 +10,10 @@ use serde_json::{Value, json};
 use super::stripe_shop::{CONFIRM, DECLINED, Order, RETURN_URL, Shop, VISA};
 use crate::runtime::providers::HOSTED_PAGE;
 use crate::runtime::providers::stripe::Stripe;
-use crate::sales::payments::{Differences, saga};
+use crate::runtime::sagas;
+use crate::runtime::sagas::Driver;
+use crate::sales::payments::{Differences, card};
+use crate::sales::reconciler;
 use crate::testing::box_office::BoxOffice;
 use crate::testing::{Answer, TestRegion};
 
@@ -111,7 +115,7 @@ async fn the_journal_decides_between_a_reference_and_a_cancellation() {
     let (order, app, show) = (shop.order("A1").await, &shop.office.region.app, shop.office.show);
     let start = async |chance| {
         let (id, reservation) = (PaymentId::new(show, clock::now(), chance), order.id.parse().unwrap());
-        let command = Command::StartPayment(StartPayment {
+        let command = SalesCommand::StartPayment(StartPayment {
             id,
             reservation,
             method: Method::Card,
@@ -120,23 +124,37 @@ async fn the_journal_decides_between_a_reference_and_a_cancellation() {
             chance,
         });
         let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
-        let (handle, _) = app.engine.leaders.execute(show, request).await.unwrap();
-        (handle.read(|show| show.payments.get(&id).map(WithId::to_owned)).unwrap(), handle)
+        let (handle, _) = app.engine.leaders.execute(id.journal(), request).await.unwrap();
+        (handle.read(|sales| sales.payments.get(&id).map(WithId::to_owned)).unwrap(), handle)
     };
     // The cancellation is first: the slow request must not charge.
     let (payment, handle) = start(1).await;
     shop.expire(&payment.id.to_string()).await;
-    saga::charge(app, &handle, &payment, Some(RETURN_URL), Default::default()).await.unwrap();
+    card::driver(app, &handle, &payment, Some(RETURN_URL), Default::default())
+        .run(Runner::new(Job::Payment(payment.id), Trigger::Started))
+        .await
+        .unwrap();
     assert_eq!(order.read(&payment.id.to_string()).await["status"], "failed");
     shop.assert_totals(0, 0).await;
 
     // The reference is first: a reconciler that has not seen it must not free the seats.
     let (payment, handle) = start(2).await;
-    saga::journal(app, payment.id, Outcome::Prepared { reference: "main/pi_1".into() }).await.unwrap();
-    saga::settle(app, &handle, &payment, clock::now()).await.unwrap();
+    let (mut driver, mut stale) =
+        (Driver::new(app, &handle), Runner::new(Job::Payment(payment.id), Trigger::Resumed));
+    let mut next = driver.next(&mut stale, Ok(Reply::Done));
+    driver
+        .run(Runner::outcome(payment.id, Outcome::Prepared { reference: "main/pi_1".into() }))
+        .await
+        .unwrap();
+    // It looks the payment up, cancels it, and journals that.
+    for _ in 0..3 {
+        let reply = driver.perform(next.continue_value().unwrap()).await.unwrap();
+        next = driver.next(&mut stale, Ok(reply));
+    }
+    next.break_value().unwrap().unwrap();
     assert_eq!(order.read(&payment.id.to_string()).await["status"], "pending");
     // Neither does a key for which Stripe does not find the payment.
-    assert!(!saga::give_up(app, &handle, payment.id).await);
+    assert!(!sagas::give_up(app, &handle, payment.id).await);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -227,9 +245,12 @@ async fn refunds_are_sent_once_and_owed_if_they_fail() {
         shop.control("refunds", json!({ "status": status })).await;
         shop.control("forget_keys", json!({})).await;
         for refund in &refunds {
-            let id = refund.id().parse().unwrap();
-            saga::execute_refund(app, &handle, id, true).await.unwrap();
-            assert_eq!(handle.read(|show| show.refunds.get(&id).unwrap().is_open()), status == "pending");
+            let id: RefundId = refund.id().parse().unwrap();
+            assert!(reconciler::settle(app, id.journal(), Job::Refund(id), clock::now()).await);
+            assert_eq!(
+                handle.read(|show| show.sales.refunds.get(&id).unwrap().is_open()),
+                status == "pending"
+            );
         }
     }
     shop.assert_totals(1000, 300).await;

@@ -3,8 +3,9 @@
 
 use std::time::Duration;
 
-use common::clock;
+use common::{PaymentId, clock};
 use data_encoding::HEXLOWER;
+use domain::work::Job;
 use domain::{PlanRow, PlanSeat, SeatType};
 use engine::testing::{show_with, wait_until};
 use futures::future::join_all;
@@ -13,7 +14,8 @@ use serde_json::json;
 
 use super::stripe_shop::{CREATE, Order, Shop, VISA};
 use crate::runtime::providers::{HOSTED_PAGE, Priority};
-use crate::sales::payments::{ProviderComparison, Reconciler};
+use crate::sales::payments::ProviderComparison;
+use crate::sales::reconciler::{self, Reconciler};
 use crate::testing::Answer;
 
 const PER_SEC: usize = 15;
@@ -78,8 +80,10 @@ async fn fifteen_checkouts_a_second_stay_within_the_limits() {
 
     // With so many processes, this one's second poll must wait for an hour. A customer does not.
     limit(&shop, 25, Some(3)).await;
-    let reconciler = Reconciler::new(shop.office.region.app.clone());
-    let polls = join_all(waiting.iter().map(|(_, payment)| reconciler.settle(payment.id().parse().unwrap())));
+    let settle = |id: PaymentId| {
+        reconciler::settle(&shop.office.region.app, id.journal(), Job::Payment(id), common::clock::now())
+    };
+    let polls = join_all(waiting.iter().map(|(_, payment)| settle(payment.id().parse().unwrap())));
     let customer = async {
         wait_until("the first poll", async || shop.calls(READ).await > 30).await;
         let (order, payment) = &waiting[0];

@@ -5,8 +5,8 @@ use std::io::Write;
 use std::process::Stdio;
 use std::sync::Arc;
 
-use common::clock;
-use domain::WithId;
+use common::{PaymentId, clock};
+use domain::work::Job;
 use engine::testing::show_with;
 use jiff::SignedDuration;
 use serde_json::{Value, json};
@@ -14,7 +14,8 @@ use tokio::io::{AsyncBufReadExt, BufReader};
 
 use crate::runtime::config::stripe::StripeConfig;
 use crate::runtime::providers::stripe::Stripe;
-use crate::sales::payments::{Differences, ProviderComparison, saga};
+use crate::sales::payments::{Differences, ProviderComparison};
+use crate::sales::reconciler;
 use crate::testing::box_office::{BoxOffice, Caller};
 use crate::testing::{Answer, TestRegion};
 
@@ -123,10 +124,9 @@ impl Shop {
     /// Does what the reconciler does after the payment's deadline.
     pub async fn expire(&self, payment: &str) {
         let app = &self.office.region.app;
-        let handle = app.engine.leaders.get(self.office.show).await.unwrap();
-        let payment = handle.read(|show| show.payments.get(&payment.parse().unwrap()).map(WithId::to_owned));
+        let id: PaymentId = payment.parse().unwrap();
         let later = clock::now() + SignedDuration::from_hours(1);
-        saga::settle(app, &handle, &payment.unwrap(), later).await.unwrap();
+        assert!(reconciler::settle(app, id.journal(), Job::Payment(id), later).await);
     }
 
     pub async fn compare(&self) -> Differences {

@@ -1,33 +1,29 @@
 //! Finds, opens and reads the journal of a cinema's business day. A day has none until something is written.
 
-use std::collections::BTreeSet;
-
-use common::{BasketId, CinemaId, JournalKind, Problem, ShowId, clock};
-use domain::baskets::{Basket, day_facts};
-use domain::{CommandRecord, Created, Event, Terms};
-use engine::leaders::LeaderError;
+use common::{BasketId, CinemaId, DayId, Problem, clock};
+use domain::baskets::Basket;
+use domain::legacy::day_facts;
+use domain::{Created, Terms};
 use jiff::civil::Date;
 use jiff::{SignedDuration, Timestamp};
-use serde::{Deserialize, Serialize};
 
-use super::calls::current;
 use crate::catalogue::cinemas::{self, model::Cinema};
 use crate::catalogue::price_cards;
 use crate::catalogue::shows::view::{business_date, business_day_begins};
 use crate::runtime::app::App;
-use crate::runtime::forward::{self, Call};
-use crate::runtime::journals;
 use crate::runtime::outage::db_failed;
+use crate::runtime::sagas::baskets::{self, DayCall, Found, Selection};
+use crate::runtime::{forward, journals};
 
 /// How long after the end of a business day its quotes can be sold.
 const GRACE: SignedDuration = SignedDuration::from_hours(1);
 
-pub struct Day {
+pub struct BusinessDay {
     pub cinema: Cinema,
     pub date: Date,
 }
 
-impl Day {
+impl BusinessDay {
     pub async fn today(app: &App, cinema: CinemaId) -> Result<Self, Problem> {
         app.require_version(domain::versions::BASKETS)?;
         let cinema = cinemas::find(app, cinema).await?;
@@ -37,13 +33,11 @@ impl Day {
     /// 404 if the id is not one of this cinema, for which the caller's rights were checked.
     pub async fn of(app: &App, cinema: CinemaId, basket: BasketId) -> Result<Self, Problem> {
         let today = Self::today(app, cinema).await?;
-        match basket.show().kind() {
-            JournalKind::Day(date) if cinema.day(date) == basket.show() => Ok(Self { date, ..today }),
-            _ => Err(Problem::not_found("basket")),
-        }
+        let date = basket.day().date().filter(|date| cinema.day(*date) == basket.day());
+        Ok(Self { date: date.ok_or_else(|| Problem::not_found("basket"))?, ..today })
     }
 
-    pub fn id(&self) -> ShowId {
+    pub fn id(&self) -> DayId {
         self.cinema.id.day(self.date)
     }
 
@@ -81,17 +75,16 @@ impl Day {
     }
 
     pub async fn read(&self, app: &App, selection: Selection) -> Result<Found, Problem> {
-        match forward::call(app, self.id(), &DayCall { open: None, selection }).await {
-            Err(LeaderError::NoShow) => Ok(Found::default()),
-            found => Ok(found?),
-        }
+        baskets::read(app, self.id(), selection).await
     }
 
     /// Like [`Self::read`], and creates the journal if there is none.
     pub async fn open(&self, app: &App, selection: Selection) -> Result<Found, Problem> {
-        if let Err(problem) = journals::register(app, self.id()).await {
+        if let Err(problem) = journals::register(app, self.id().into()).await {
             // The registry takes no new journal for a region that was given up.
-            app.view.note(app.registry.create_show(self.id(), app.region()).await.map_err(|_| problem)?);
+            app.view.note(
+                app.registry.create_journal(self.id().into(), app.region()).await.map_err(|_| problem)?,
+            );
         }
         Ok(forward::call(app, self.id(), &DayCall { open: Some(self.facts()?.into()), selection }).await?)
     }
@@ -103,61 +96,4 @@ impl Day {
 
 fn date_at(cinema: &Cinema, at: Timestamp) -> Date {
     business_date(at, &cinema.time_zone).parse().expect("the text of a date")
-}
-
-#[derive(Clone, Copy, Serialize, Deserialize)]
-pub enum Selection {
-    None,
-    One(BasketId),
-    /// Of this cashier.
-    Unfinished(common::UserId),
-    /// Sold baskets, from this number downwards.
-    Sold {
-        last: usize,
-        limit: usize,
-    },
-}
-
-#[derive(Serialize, Deserialize)]
-pub struct DayCall {
-    open: Option<Box<Created>>,
-    selection: Selection,
-}
-
-#[derive(Default, Serialize, Deserialize)]
-pub struct Found {
-    pub baskets: Vec<Basket>,
-    pub sold_out: BTreeSet<String>,
-}
-
-impl Call for DayCall {
-    const NAME: &'static str = "day";
-    type Reply = Found;
-
-    async fn run(&self, app: &App, journal: ShowId) -> Result<Found, LeaderError> {
-        if let Some(facts) = &self.open {
-            let events = vec![Event::Created(facts.clone())];
-            let first =
-                CommandRecord { at: clock::now(), by: None, key: None, trace: None, from: None, events };
-            app.engine.leaders.create(journal, first).await?;
-        }
-        Ok(current(app, journal).await?.read(|day| {
-            let all = day.baskets();
-            let ids = match self.selection {
-                Selection::None => Vec::new(),
-                Selection::One(id) => vec![id],
-                Selection::Unfinished(cashier) => {
-                    let open = all.unfinished().filter_map(|basket| basket.intent.as_ref());
-                    open.filter(|intent| intent.cashier == cashier).map(|intent| intent.id).collect()
-                }
-                Selection::Sold { last, limit } => {
-                    all.sold.iter().take(last).rev().take(limit).copied().collect()
-                }
-            };
-            Found {
-                baskets: ids.into_iter().filter_map(|id| all.get(id).cloned()).collect(),
-                sold_out: all.sold_out.clone(),
-            }
-        }))
-    }
 }

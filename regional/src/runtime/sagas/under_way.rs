@@ -6,10 +6,10 @@ use std::sync::{Mutex, MutexGuard};
 use common::PaymentId;
 
 #[derive(Default)]
-pub(super) struct UnderWay(Mutex<HashSet<PaymentId>>);
+pub struct UnderWay(Mutex<HashSet<PaymentId>>);
 
 /// Marks a payment as being processed until the value is dropped.
-pub(super) struct PaymentInProgress<'a> {
+pub struct PaymentInProgress<'a> {
     all: &'a UnderWay,
     payment: PaymentId,
 }
