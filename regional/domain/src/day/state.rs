@@ -6,12 +6,13 @@ use jiff::Timestamp;
 use types::{DayId, ReservationId};
 
 use crate::baskets::{BasketEvent, Baskets};
-use crate::gift_orders::GiftOrder;
+use crate::gift_orders::{GiftOrder, Milestone};
+use crate::journal::Contents;
 use crate::journal::snapshot::packed;
 use crate::legacy::open_day;
 use crate::work::Job;
 use crate::{
-    Aggregate, CommandRecord, Context, DayCommand, Event, Folded, Goods, Head, Sales, Sells, Verdict,
+    Aggregate, Claim, CommandRecord, Context, DayCommand, Event, Folded, Goods, Head, Sales, Sells, Verdict,
 };
 
 #[derive(Clone, Debug)]
@@ -78,6 +79,21 @@ impl Sells for Day {
             // A gift card's own event follows in the same record, and states the kind and the terms of its order.
             _ => self.sales.apply_event(event, record, Goods::Concessions).map(drop),
         }
+    }
+}
+
+impl Contents for Day {
+    fn own_sales(&self) -> Option<&Sales> {
+        Some(&self.sales)
+    }
+
+    fn claims(&self) -> Vec<Claim> {
+        Vec::from_iter(self.gift_orders.iter().map(|(id, gift)| Claim::GiftOrder {
+            id: *id,
+            status: self.sales.reservations[id].status,
+            card: gift.card,
+            is_issued: gift.reached.contains(&Milestone::Issued),
+        }))
     }
 }
 

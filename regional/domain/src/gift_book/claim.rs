@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use types::{BookId, PaymentId, RedemptionId, RefundId, ReservationId};
 
 use super::{Debit, VoucherUse, Worth};
-use crate::gift_orders::{Card, Milestone};
+use crate::gift_orders::Card;
 use crate::vouchers::RedemptionStatus;
 use crate::{GiftBook, JournalState, Method, PaymentStatus, RefundStatus, ReservationStatus};
 
@@ -21,20 +21,12 @@ pub enum Claim {
 impl Claim {
     pub fn all_of(journal: &JournalState) -> Vec<Self> {
         let Some(sales) = journal.sales() else { return Vec::new() };
-        let redemptions = journal.as_show().into_iter().flat_map(|it| it.redemptions.values());
-        let gifts = journal.as_day().into_iter().flat_map(|day| &day.gift_orders);
         let payments = sales.payments.values().filter(|p| p.method == Method::GiftCard && p.amount > 0);
         let refunds = sales.refunds.values().filter(|r| sales.payment_of(r).method == Method::GiftCard);
         payments
             .map(|p| Self::Payment { id: p.id, status: p.status, amount: p.amount })
             .chain(refunds.map(|r| Self::Refund { id: r.id, status: r.status, amount: r.amount }))
-            .chain(redemptions.map(|r| Self::Redemption { id: r.taken_as, status: r.status }))
-            .chain(gifts.map(|(id, gift)| Self::GiftOrder {
-                id: *id,
-                status: sales.reservations[id].status,
-                card: gift.card,
-                is_issued: gift.reached.contains(&Milestone::Issued),
-            }))
+            .chain(journal.claims())
             .collect()
     }
 

@@ -11,7 +11,9 @@ use super::card_sales::CardSale;
 use super::imports::ImportedCards;
 use super::{BookCommand, BookEvent, CardCommand, CodeDigest, Debit, GiftCode, OldCard, VoucherUse};
 use crate::baskets::Tender;
+use crate::journal::Contents;
 use crate::journal::snapshot::packed;
+use crate::movements::Movement;
 use crate::work::Job;
 use crate::{
     Aggregate, Command, CommandRecord, Context, Event, Folded, Head, Key, Obstacle, Refusal, Verdict,
@@ -126,6 +128,16 @@ impl GiftBook {
 impl From<BookEvent> for Event {
     fn from(event: BookEvent) -> Self {
         Self::Book(Box::new(event))
+    }
+}
+
+impl Contents for GiftBook {
+    fn cinema(&self) -> Option<CinemaId> {
+        Some(self.cinema)
+    }
+
+    fn money_moved(&self, after: u64) -> Vec<Movement> {
+        self.movements(after).collect()
     }
 }
 

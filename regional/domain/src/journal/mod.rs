@@ -2,6 +2,7 @@
 
 mod aggregate;
 mod command;
+mod contents;
 pub(crate) mod event;
 mod facts;
 mod keys;
@@ -11,6 +12,7 @@ mod state;
 
 pub use aggregate::{Aggregate, Folded, Head};
 pub use command::{Command, CommandRequest, Context, Decision, Verdict};
+pub(crate) use contents::Contents;
 pub(crate) use event::is_default;
 pub use event::{CommandRecord, Event, FORMAT, Key, decode, encode};
 pub(crate) use facts::MoneyMoved;

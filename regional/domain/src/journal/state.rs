@@ -1,17 +1,16 @@
 //! The state of a journal of any kind, for code that leads, folds or checks journals.
 
 use jiff::Timestamp;
-use types::{CinemaId, JournalId, ReservationId, UserId};
+use types::{CinemaId, JournalId};
 
-use crate::baskets::{Appraisal, PartGoods};
+use crate::journal::Contents;
 use crate::journal::snapshot::{from_bytes, packed, to_bytes};
 use crate::movements::Movement;
 use crate::records::Records;
-use crate::sales::pricing::Discount;
 use crate::work::Job;
 use crate::{
-    Aggregate, Command, CommandRecord, Context, Day, Event, Folded, GiftBook, Head, Obstacle, Refusal, Sales,
-    Show, Verdict,
+    Aggregate, Claim, Command, CommandRecord, Context, Day, Event, Folded, GiftBook, Head, Sales, Show,
+    Verdict,
 };
 
 #[derive(Clone, Debug)]
@@ -98,7 +97,7 @@ impl JournalState {
 
     /// The record that must come next, in the same entry as the last one. See [`crate::waiting`].
     pub fn next_offer(&self, now: Timestamp) -> Option<CommandRecord> {
-        crate::waiting::next_offer(self.as_show()?, now)
+        any_kind!(self, state => state.next_offer(now))
     }
 
     pub fn next_deadline(&self) -> Option<Timestamp> {
@@ -107,38 +106,26 @@ impl JournalState {
 
     /// `None` if the journal sells nothing.
     pub fn sales(&self) -> Option<&Sales> {
-        match self {
-            Self::Show(show) => Some(&show.sales),
-            Self::Day(day) => Some(&day.sales),
-            Self::Book(_) | Self::Records(_) => None,
-        }
+        any_kind!(self, state => state.own_sales())
     }
 
     /// `None` for records.
     pub fn cinema(&self) -> Option<CinemaId> {
-        self.sales().map(|sales| sales.heading.cinema).or_else(|| Some(self.as_book()?.cinema))
+        any_kind!(self, state => state.cinema())
     }
 
     /// The movements of money in the entries after `after`, oldest first.
     pub fn movements(&self, after: u64) -> Vec<Movement> {
-        let of_orders = self.sales().into_iter().flat_map(|sales| sales.movements(after));
-        of_orders.chain(self.as_book().into_iter().flat_map(|book| book.movements(after))).collect()
+        any_kind!(self, state => state.money_moved(after))
     }
 
-    /// See [`Show::appraise`].
-    pub fn appraise(
-        &self,
-        id: ReservationId,
-        goods: &PartGoods,
-        discounts: &[Discount],
-        by: Option<UserId>,
-        now: Timestamp,
-    ) -> Result<(Appraisal, Vec<Event>), Refusal> {
-        match self {
-            Self::Show(show) => show.appraise(id, goods, discounts, by, now),
-            Self::Day(day) => day.appraise(id, goods, discounts, by, now),
-            Self::Book(_) | Self::Records(_) => Err(Refusal::WrongState(Obstacle::NotAShow)),
-        }
+    /// A measure of its memory: one for each seat and each entry.
+    pub fn weight(&self) -> u64 {
+        any_kind!(self, state => state.empty_weight()) + self.seq()
+    }
+
+    pub(crate) fn claims(&self) -> Vec<Claim> {
+        any_kind!(self, state => state.claims())
     }
 
     pub fn as_show(&self) -> Option<&Show> {

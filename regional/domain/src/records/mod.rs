@@ -11,6 +11,7 @@ use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 use types::RecordsId;
 
+use crate::journal::Contents;
 use crate::journal::snapshot::packed;
 use crate::work::Job;
 use crate::{Aggregate, Command, CommandRecord, Context, Event, Folded, Head, Obstacle, Refusal, Verdict};
@@ -111,5 +112,7 @@ impl Aggregate for Records {
         std::iter::empty()
     }
 }
+
+impl Contents for Records {}
 
 packed!(struct Records { id, head, revision, latest });

@@ -9,6 +9,7 @@ use types::{RedemptionId, ReservationId, ShowId};
 
 use crate::compact::Index;
 use crate::imports::Source;
+use crate::journal::Contents;
 use crate::journal::snapshot::packed;
 use crate::sales::payments::owe_cash;
 use crate::show::admission::Interventions;
@@ -17,7 +18,7 @@ use crate::vouchers::Redemption;
 use crate::waiting::WaitingList;
 use crate::work::Job;
 use crate::{
-    Admission, Aggregate, CommandRecord, Context, Created, Event, Folded, Head, Plan, Sales, Seat,
+    Admission, Aggregate, Claim, CommandRecord, Context, Created, Event, Folded, Head, Plan, Sales, Seat,
     ShowCommand, Slot, Verdict,
 };
 
@@ -134,6 +135,24 @@ impl Aggregate for Show {
 
     fn pending(&self) -> impl Iterator<Item = (Timestamp, Job)> {
         crate::work::pending::of_show(self)
+    }
+}
+
+impl Contents for Show {
+    fn own_sales(&self) -> Option<&Sales> {
+        Some(&self.sales)
+    }
+
+    fn next_offer(&self, now: Timestamp) -> Option<CommandRecord> {
+        crate::waiting::next_offer(self, now)
+    }
+
+    fn claims(&self) -> Vec<Claim> {
+        self.redemptions.values().map(|r| Claim::Redemption { id: r.taken_as, status: r.status }).collect()
+    }
+
+    fn empty_weight(&self) -> u64 {
+        self.plan.seats().into()
     }
 }
 

@@ -33,7 +33,7 @@ pub enum ReservationStatus {
 }
 
 /// What an order is for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Goods {
     /// Seats, and the food and drink that ends with them.
     Tickets,
