@@ -77,8 +77,8 @@ figures: setup ## Measure failover, moves, latency and catch-up with 80 ms betwe
 model: setup ## Explore the model of the replication protocol in its long form; ARGS selects configurations or rules
 	cargo run --locked -p protocol-model -- $(ARGS)
 
-sim: setup ## Run the simulation: SEEDS=100000 runs for a night, SEED=n prints one seed in detail, TILLS=1 sells baskets, WAITING=1 has waiting lists
-	SEEDS=$(SEEDS) SEED=$(SEED) FIRST=$(FIRST) TILLS=$(TILLS) WAITING=$(WAITING) cargo run --locked -p simulation
+sim: setup ## Run the simulation: SEEDS=100000 runs for a night, SEED=n prints one seed in detail, TILLS=1 sells baskets, GIFTS=1 gift cards, WAITING=1 has waiting lists
+	SEEDS=$(SEEDS) SEED=$(SEED) FIRST=$(FIRST) TILLS=$(TILLS) GIFTS=$(GIFTS) WAITING=$(WAITING) cargo run --locked -p simulation
 
 year: setup ## Simulate a year of a chain and compare its books with the provider's: SEED=n, DAYS=30, FAULTS=all
 	SEED=$(SEED) DAYS=$(DAYS) FAULTS=$(FAULTS) cargo run --locked -p simulation --bin year

@@ -349,13 +349,13 @@ pub enum ArchiveCommand {
     Show {
         file: PathBuf,
         #[arg(long, value_name = "SHOW")]
-        show: Option<common::ShowId>,
+        show: Option<common::JournalId>,
     },
     /// Restore a show into its region's database with the original hashes
     Restore {
         file: PathBuf,
         #[arg(long, value_name = "SHOW")]
-        show: common::ShowId,
+        show: common::JournalId,
         #[command(flatten)]
         databases: Databases,
     },

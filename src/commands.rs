@@ -236,7 +236,7 @@ async fn verify(databases: Databases, json: Option<PathBuf>, access: RegistryAcc
     let report = regional_tools::verify::verify(&stores, |breaches| {
         progress.tick(1);
         for breach in breaches {
-            progress.message(&format!("{} {} {}", breach.region, breach.show, breach.rule));
+            progress.message(&format!("{} {} {}", breach.region, breach.journal, breach.rule));
         }
     })
     .await;
@@ -247,7 +247,7 @@ async fn verify(databases: Databases, json: Option<PathBuf>, access: RegistryAcc
     let columns = ["region", "shows", "archived", "entries", "behind", "breaches"];
     println!("{}", columns.map(|column| format!("{column:>10}")).join(" "));
     for (region, of) in &report.regions {
-        let counts = [of.shows, of.archived, of.entries, of.behind, of.breaches];
+        let counts = [of.journals, of.archived, of.entries, of.behind, of.breaches];
         println!("{region:>10} {}", counts.map(|count| format!("{count:>10}")).join(" "));
     }
     println!("\n{} shows compared between regions", report.compared);
@@ -259,7 +259,7 @@ async fn verify(databases: Databases, json: Option<PathBuf>, access: RegistryAcc
         let invariant = breach.rule.invariant().unwrap_or("--");
         println!(
             "{invariant} {:<12} {} {} {seq}: {}",
-            breach.rule, breach.region, breach.show, breach.detail
+            breach.rule, breach.region, breach.journal, breach.detail
         );
     }
     match report.breaches.len() {
@@ -275,9 +275,9 @@ async fn rotate_keys(config: Option<&Path>, drop_others: bool) -> anyhow::Result
 }
 
 async fn recover_voter(config: Option<&Path>) -> anyhow::Result<()> {
-    let raft::Recovered { shows, last_log_index } =
+    let raft::Recovered { journals, last_log_index } =
         raft::recover_only_survivor(&common::config::load(config)?).await?;
-    println!("this voter is now the whole registry, with {shows} shows and log entry {last_log_index}");
+    println!("this voter is now the whole registry, with {journals} shows and log entry {last_log_index}");
     println!(
         "start it, then start the other voters with empty disks, and run `marquee ctl add-voter` for each"
     );

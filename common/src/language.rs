@@ -1,6 +1,4 @@
-//! Languages of customers: tags of BCP 47 such as `de-AT`, and texts that exist in several languages.
-
-use std::collections::BTreeMap;
+//! Languages of customers: tags of BCP 47 such as `de-AT`.
 
 /// Whether this has the form of a language tag: a language of two or three letters, then subtags.
 pub fn is_tag(text: &str) -> bool {
@@ -28,32 +26,6 @@ pub fn accepted(header: &str) -> Vec<&str> {
     tags.into_iter().map(|(_, tag)| tag).collect()
 }
 
-/// Texts by language, such as `de`. English is used where there is no translation.
-pub struct Translations<T>(BTreeMap<String, T>);
-
-impl<T> Translations<T> {
-    /// # Panics
-    /// Without English texts.
-    pub fn new(texts: BTreeMap<String, T>) -> Self {
-        assert!(texts.contains_key("en"), "there are no English texts");
-        Self(texts)
-    }
-
-    /// The texts in the language of this tag: those of `de` for `de-AT`.
-    pub fn find(&self, tag: &str) -> Option<&T> {
-        self.0.get(&tag.split('-').next().unwrap_or_default().to_ascii_lowercase())
-    }
-
-    /// The language of texts that this value has returned.
-    pub fn tag_of(&self, texts: &T) -> &str {
-        self.0.iter().find(|(_, own)| std::ptr::eq(*own, texts)).map_or("en", |(tag, _)| tag)
-    }
-
-    pub fn english(&self) -> &T {
-        &self.0["en"]
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -74,12 +46,5 @@ mod tests {
         assert!(
             is_tag("zh-Hant-TW") && !is_tag("german") && !is_tag("de_DE") && !is_tag("") && !is_tag("de-")
         );
-    }
-
-    #[test]
-    fn a_translation_is_found_by_its_language() {
-        let texts =
-            Translations::new([("en", 1), ("de", 2)].map(|(tag, text)| (tag.to_owned(), text)).into());
-        assert_eq!((texts.find("DE-at"), texts.find("pl"), texts.english()), (Some(&2), None, &1));
     }
 }

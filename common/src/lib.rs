@@ -32,7 +32,6 @@ pub mod rendezvous;
 pub mod seal;
 pub mod search_terms;
 mod secret;
-pub mod show_facts;
 pub mod solo;
 pub mod tasks;
 pub mod telemetry;

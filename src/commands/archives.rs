@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use anyhow::Context;
-use common::ShowId;
+use common::JournalId;
 use marquee::launcher::Progress;
 use marquee::regions;
 use regional_tools::archive::{self, Plan, Step};
@@ -56,7 +56,7 @@ async fn archive(args: Archive) -> anyhow::Result<()> {
         println!("{}", file.display());
     }
     for (region, left) in &left {
-        println!("left in {region}: {}: {}", left.show, left.why);
+        println!("left in {region}: {}: {}", left.journal, left.why);
     }
     let corrupt = left.iter().filter(|(_, left)| left.why.starts_with("corrupt")).count();
     anyhow::ensure!(corrupt == 0, "{corrupt} shows are corrupt; `marquee verify` has details");
@@ -65,22 +65,22 @@ async fn archive(args: Archive) -> anyhow::Result<()> {
 
 fn list(file: &Path) -> anyhow::Result<()> {
     let contents = archive::read_file(file, |_, _| Ok(()))?;
-    for show in &contents.shows {
-        println!("{} {} {:>6} entries  {}", show.show, show.starts_at, show.seq, show.title);
+    for show in &contents.journals {
+        println!("{} {} {:>6} entries  {}", show.journal, show.starts_at, show.seq, show.title);
     }
     println!(
         "{}: {} shows, {} entries; every hash is correct",
         file.display(),
-        contents.shows.len(),
+        contents.journals.len(),
         contents.entries
     );
     Ok(())
 }
 
-fn print(file: &Path, wanted: ShowId) -> anyhow::Result<()> {
+fn print(file: &Path, wanted: JournalId) -> anyhow::Result<()> {
     let mut entries = 0_u64;
     archive::read_file(file, |show, line| {
-        if show.show == wanted {
+        if show.journal == wanted {
             let ballot = line.ballot;
             println!(
                 "{} {} ({}, {}, {}) {}\n  {}",
@@ -95,10 +95,10 @@ fn print(file: &Path, wanted: ShowId) -> anyhow::Result<()> {
     Ok(())
 }
 
-async fn restore(file: &Path, wanted: ShowId, databases: &Databases) -> anyhow::Result<()> {
+async fn restore(file: &Path, wanted: JournalId, databases: &Databases) -> anyhow::Result<()> {
     let (mut head, mut lines) = (None, Vec::new());
     let contents = archive::read_file(file, |show, line| {
-        if show.show == wanted {
+        if show.journal == wanted {
             head = Some(show.clone());
             lines.push(line.clone());
         }
@@ -123,7 +123,7 @@ async fn drop_year(year: i16, databases: &Databases) -> anyhow::Result<()> {
         let locked = dropped.locked.as_secs_f64() * 1e3;
         println!(
             "{:>10} {year}: the journal was locked for {locked:.1} ms; {} shows deleted",
-            store.region, dropped.shows
+            store.region, dropped.journals
         );
     }
     Ok(())

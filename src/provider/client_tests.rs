@@ -4,8 +4,7 @@ use std::time::Duration;
 
 use common::config::Secret;
 use common::{CinemaId, Money, PaymentId, RefundId, RegionName, ShowId, clock};
-use domain::refund_steps::Refunded;
-use domain::steps::{Charge, ChargeStatus, ProviderError};
+use domain::work::{Charge, ChargeStatus, ProviderError, Refunded};
 use domain::{Dispute, DisputeStatus};
 use jiff::Timestamp;
 use regional::runtime::providers::{ChargeOptions, HttpProvider, Provider as _, Sale, Target};

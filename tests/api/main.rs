@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a test may fail by panicking")]
 
 mod document;
+mod journal_kinds;
 mod problem_codes;
 mod protobuf;
 mod releases;

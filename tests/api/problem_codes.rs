@@ -8,8 +8,8 @@ use std::path::{Path, PathBuf};
 const CONSTRUCTORS: [&str; 6] =
     ["new(", "bad_request(", "conflict(", "unprocessable(", "too_many(", "unavailable("];
 
-/// The text of every Rust source in the workspace, without tests.
-fn sources() -> BTreeMap<PathBuf, String> {
+/// The text of every such source in the workspace, without tests.
+pub fn sources(extension: &str) -> BTreeMap<PathBuf, String> {
     let mut sources = BTreeMap::new();
     let mut folders = vec![Path::new(crate::ROOT).to_owned()];
     while let Some(folder) = folders.pop() {
@@ -22,7 +22,7 @@ fn sources() -> BTreeMap<PathBuf, String> {
                 {
                     folders.push(path);
                 }
-            } else if name.ends_with(".rs") && !name.ends_with("tests.rs") {
+            } else if name.ends_with(extension) && !name.ends_with("tests.rs") {
                 let text = fs::read_to_string(&path).unwrap();
                 let code = text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
                 sources.insert(path, code.to_owned());
@@ -75,7 +75,7 @@ fn codes(source: &str) -> (BTreeSet<&str>, Vec<&str>) {
 
 #[test]
 fn every_code_that_a_crate_uses_is_in_the_catalogue() {
-    let (sources, catalogue) = (sources(), marquee::problem_codes());
+    let (sources, catalogue) = (sources(".rs"), marquee::problem_codes());
     let mut used = BTreeSet::new();
     for (path, source) in &sources {
         let (codes, unclear) = codes(source);
@@ -100,7 +100,7 @@ fn the_reference_lists_every_reason() {
     let page = fs::read_to_string(Path::new(crate::ROOT).join("docs/reference/reasons.md")).unwrap();
     let rows: BTreeMap<_, _> =
         page.lines().filter_map(|line| line.strip_prefix("| `")?.split_once('`')).collect();
-    let sources = sources();
+    let sources = sources(".rs");
     let calls = sources.values().flat_map(|source| source.split("Problem::wrong_state(").skip(1));
     let mut used: BTreeSet<_> = calls.filter_map(literal).collect();
     used.extend(domain::Obstacle::ALL.iter().map(|obstacle| obstacle.reason()));

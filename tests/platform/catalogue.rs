@@ -84,7 +84,10 @@ async fn cinemas(world: &World, region: &str) {
         assert!(distances.is_sorted() && *distances.last().unwrap() > 100_000, "{distances:?}");
     }
     for show in shows.iter().take(20) {
-        assert!(common::ids::show_in(&text(show, "id")).unwrap().is_home(&region.parse().unwrap()), "{show}");
+        assert!(
+            common::ids::journal_in(&text(show, "id")).unwrap().is_home(&region.parse().unwrap()),
+            "{show}"
+        );
         let starts: jiff::Timestamp = text(show, "starts_at").parse().expect("RFC 3339");
         let local: jiff::Timestamp = text(show, "starts_at_local").parse().expect("RFC 3339 with an offset");
         assert_eq!(starts, local, "{show}");

@@ -89,7 +89,7 @@ pub async fn walk(world: Arc<World>) {
     }
 
     let journals = [&show, &sold_alone]
-        .map(|show| show.cinema.parse::<common::CinemaId>().unwrap().journal().to_string());
+        .map(|show| show.cinema.parse::<common::CinemaId>().unwrap().records().to_string());
     for show in [&show.id, &sold_alone.id].into_iter().chain(&journals) {
         let whole = async || {
             let response = operator.get(&format!("/v1/shows/{show}/ownership")).attempt().await.ok()?;

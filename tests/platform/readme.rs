@@ -103,7 +103,7 @@ pub async fn readme(world: &World) {
     };
     let admin = world.staff("admin", None).await;
     assert_eq!(fixtures::reservation_now(&admin, &id("rsv_")).await["status"], "paid");
-    let show = common::ids::show_in(&id("tkt_")).expect("a ticket's id contains its show's id");
+    let show = common::ids::journal_in(&id("tkt_")).expect("a ticket's id contains its show's id");
     assert!(show.is_home(&"eu".parse().unwrap()), "a show of eu");
     let svg = std::fs::read_to_string(folder.path().join("marquee-ticket.svg")).expect("the QR code's file");
     assert!(svg.contains("<svg"), "{svg}");

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use anyhow::Context;
-use common::{PaymentId, RefundId, ShowId};
+use common::{JournalId, PaymentId, RefundId};
 use domain::Event;
 use futures::{StreamExt, TryFutureExt, TryStreamExt, stream};
 use history::{Ballot, Charge, Entry, Journal, ProviderRecords, ProviderRefund, hex};
@@ -33,7 +33,7 @@ pub async fn read(store: &Store) -> anyhow::Result<Vec<Journal>> {
     let number = |number: i64| u64::try_from(number).context("a negative number in a journal");
     let mut journals = BTreeMap::new();
     for row in snapshot.query("SELECT show_id, committed FROM show_head", &[]).await? {
-        let show = ShowId(row.get(0));
+        let show = JournalId(row.get(0));
         let committed = number(row.get(1))?;
         journals.insert(show, Journal { region: store.region.clone(), show, committed, entries: Vec::new() });
     }

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::Context;
-use common::ShowId;
+use common::JournalId;
 use domain::{CommandRecord, Event};
 use history::{Entry, History, Journal, Operation, Response, hex};
 use marquee::launcher::Run;
@@ -46,7 +46,7 @@ pub async fn judge(run: &Run, stores: &[Store], attempts: &[Attempt]) -> anyhow:
         let invariant = breach.rule.invariant().unwrap_or("--");
         format!(
             "{invariant}: {} in {}, entry {:?}: {}: {}",
-            breach.show, breach.region, breach.seq, breach.rule, breach.detail
+            breach.journal, breach.region, breach.seq, breach.rule, breach.detail
         )
     }));
     for (region, summary) in report.regions.iter().filter(|(_, summary)| summary.behind > 0) {
@@ -56,13 +56,13 @@ pub async fn judge(run: &Run, stores: &[Store], attempts: &[Attempt]) -> anyhow:
 }
 
 /// The position of each idempotency key, by show.
-type Places<'a> = BTreeMap<ShowId, BTreeMap<String, (&'a Entry, u32, &'a CommandRecord)>>;
+type Places<'a> = BTreeMap<JournalId, BTreeMap<String, (&'a Entry, u32, &'a CommandRecord)>>;
 
 /// Converts attempts into the checker's operations. The API's responses contain the epoch but not the position in the
 /// journal. So the position of an acknowledged command is looked up by its key, and the entry there must contain what
 /// the response named.
 fn operations(attempts: &[Attempt], journals: &[Journal]) -> (Vec<Operation>, Vec<String>) {
-    let mut longest: BTreeMap<ShowId, &Journal> = BTreeMap::new();
+    let mut longest: BTreeMap<JournalId, &Journal> = BTreeMap::new();
     for journal in journals {
         let known = longest.entry(journal.show).or_insert(journal);
         if journal.committed > known.committed {
@@ -71,7 +71,7 @@ fn operations(attempts: &[Attempt], journals: &[Journal]) -> (Vec<Operation>, Ve
     }
     let mut places = Places::new();
     let (mut operations, mut wrong) = (Vec::new(), Vec::new());
-    let mut outcomes: BTreeSet<(ShowId, String)> = BTreeSet::new();
+    let mut outcomes: BTreeSet<(JournalId, String)> = BTreeSet::new();
     for (show, journal) in longest {
         let keys = places.entry(show).or_default();
         for entry in journal.entries.iter().take_while(|entry| entry.seq <= journal.committed) {
@@ -149,7 +149,7 @@ pub fn rejects_damaged_history(mut history: History) -> bool {
 }
 
 /// The shows were created before the load began, without a record. This adds the missing operation.
-fn staged(show: ShowId, key: String) -> Operation {
+fn staged(show: JournalId, key: String) -> Operation {
     let what = "create".to_owned();
     Operation { client: u32::MAX, show, key: Some(key), what, start: 0, end: 0, outcome: Response::Unknown }
 }

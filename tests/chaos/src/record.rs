@@ -3,7 +3,7 @@
 use std::sync::{Mutex, MutexGuard};
 use std::time::{Duration, Instant};
 
-use common::ShowId;
+use common::JournalId;
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 
@@ -41,7 +41,7 @@ pub enum Outcome {
 #[derive(Clone, Debug, Serialize)]
 pub struct Attempt {
     pub client: u32,
-    pub show: ShowId,
+    pub show: JournalId,
     /// The key's digest as in the journal, in hex. `None` for reads.
     pub key: Option<String>,
     pub kind: Kind,

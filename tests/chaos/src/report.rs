@@ -5,7 +5,7 @@ use std::fmt::Write;
 use std::path::Path;
 use std::time::Duration;
 
-use common::ShowId;
+use common::JournalId;
 use serde::Serialize;
 
 use crate::faults::{FILL_DISK, Planned};
@@ -22,7 +22,7 @@ pub struct InjectedFault {
     pub begun: Duration,
     pub ended: Duration,
     /// The shows that the affected region owned at the beginning; all shows if the fault affects no single region.
-    pub shows: Vec<ShowId>,
+    pub shows: Vec<JournalId>,
     /// Deviations from the plan.
     pub notes: Vec<String>,
 }
@@ -66,7 +66,7 @@ pub fn longest_wait(from: Duration, until: Duration, visits: &[Visit]) -> Durati
 /// Reads do not count, because a show that cannot be sold still serves its seat map.
 /// `until`: when the next fault began, or when the last attempt ended.
 pub fn longest_outage(from: Duration, until: Duration, attempts: &[Attempt]) -> Duration {
-    let mut answers: BTreeMap<ShowId, Vec<Duration>> = BTreeMap::new();
+    let mut answers: BTreeMap<JournalId, Vec<Duration>> = BTreeMap::new();
     let is_answered = |attempt: &&Attempt| !matches!(attempt.outcome, Outcome::Unknown { .. });
     let writes = || attempts.iter().filter(|attempt| attempt.kind != Kind::ReadSeats);
     for attempt in writes().filter(is_answered) {
@@ -85,7 +85,7 @@ pub fn longest_outage(from: Duration, until: Duration, attempts: &[Attempt]) -> 
 /// `until`: when the next fault began.
 pub fn impact(fault: &InjectedFault, until: Duration, attempts: &[Attempt], visits: &[Visit]) -> Impact {
     let mut seen = Impact::default();
-    let mut first: BTreeMap<ShowId, Duration> = BTreeMap::new();
+    let mut first: BTreeMap<JournalId, Duration> = BTreeMap::new();
     for attempt in attempts.iter().filter(|attempt| attempt.start >= fault.begun && attempt.start < until) {
         if attempt.kind == Kind::ReadSeats || !fault.shows.contains(&attempt.show) {
             continue;
@@ -290,7 +290,7 @@ mod tests {
 
     #[test]
     fn the_time_to_the_first_success_after_a_fault_is_measured_per_show() {
-        let shows: Vec<ShowId> = (1..=3).map(|n| ShowId(uuid::Uuid::from_u128(n))).collect();
+        let shows: Vec<JournalId> = (1..=3).map(|n| JournalId(uuid::Uuid::from_u128(n))).collect();
         let secs = Duration::from_secs;
         let attempt = |show: usize, start: u64, end: u64, outcome: Outcome| Attempt {
             client: 0,

@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, bail, ensure};
-use common::{ShowId, clock};
+use common::{JournalId, clock};
 use futures::{StreamExt, stream};
 use jiff::{SignedDuration, Timestamp};
 use marquee::api::Api;
@@ -75,9 +75,9 @@ pub struct Setup {
     /// One for each region.
     pub gateways: Vec<String>,
     /// The first one is the popular show.
-    pub shows: Vec<ShowId>,
+    pub shows: Vec<JournalId>,
     /// For each show, the code of its cinema's gift card.
-    pub gift_cards: BTreeMap<ShowId, String>,
+    pub gift_cards: BTreeMap<JournalId, String>,
     pub operator: Operator,
     /// The URL of the payment provider.
     pub provider: String,
@@ -114,8 +114,8 @@ impl Setup {
     }
 
     /// The names of the regions that own the shows now, as the region `place` reports them.
-    pub async fn owners(&self, http: &reqwest::Client, place: usize) -> BTreeMap<ShowId, String> {
-        let send_request = |show: ShowId| async move {
+    pub async fn owners(&self, http: &reqwest::Client, place: usize) -> BTreeMap<JournalId, String> {
+        let send_request = |show: JournalId| async move {
             let url = format!("{}/v1/shows/{show}/ownership", self.gateways[place]);
             let answer = self.operator.get(http, &url).await?;
             Some((show, answer["owner"].as_str()?.to_owned()))
@@ -177,7 +177,7 @@ async fn gift_card(api: &Api, cinema: &str) -> anyhow::Result<String> {
     card["code"].as_str().map(str::to_owned).context("a gift card without a code")
 }
 
-async fn region_shows(api: &Api, place: usize, cinema: &str, movie: &str) -> anyhow::Result<Vec<ShowId>> {
+async fn region_shows(api: &Api, place: usize, cinema: &str, movie: &str) -> anyhow::Result<Vec<JournalId>> {
     let mut shows = Vec::new();
     for hall in 0..2 {
         // The first region's first hall is larger and has only the popular show.
@@ -197,7 +197,7 @@ async fn region_shows(api: &Api, place: usize, cinema: &str, movie: &str) -> any
 }
 
 /// Creates show number `no` of a hall. The shows start four hours apart.
-pub async fn show(api: &Api, hall: &str, movie: &str, no: u32) -> anyhow::Result<ShowId> {
+pub async fn show(api: &Api, hall: &str, movie: &str, no: u32) -> anyhow::Result<JournalId> {
     let at = clock::now() + SignedDuration::from_hours(48 + 4 * i64::from(no));
     let body = json!({
         "hall_id": hall, "movie_id": movie, "starts_at": Timestamp::from_second(at.as_second())?,

@@ -5,10 +5,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use domain::Event;
-use domain::book::BookEvent;
 use domain::exchange::Share;
+use domain::gift_book::BookEvent;
 use ledger::{Ledger, Money, Pays};
-use types::{PaymentId, RefundId, ShowId};
+use types::{JournalId, PaymentId, RefundId};
 
 use super::{Charge, ProviderRecords, ProviderRefund};
 
@@ -32,20 +32,23 @@ impl ProviderRecords {
 }
 
 /// Compares the charges of the provider and of the journals with the journals' final state. Returns the differences.
-pub fn compare(records: [&ProviderRecords; 2], ledgers: &BTreeMap<ShowId, Ledger>) -> Vec<(ShowId, String)> {
+pub fn compare(
+    records: [&ProviderRecords; 2],
+    ledgers: &BTreeMap<JournalId, Ledger>,
+) -> Vec<(JournalId, String)> {
     let mut wrong = Vec::new();
     let mut back: BTreeMap<PaymentId, i64> = BTreeMap::new();
     let mut made: BTreeSet<RefundId> = BTreeSet::new();
     for refund in records.iter().flat_map(|records| &records.refunds) {
         *back.entry(refund.charge).or_default() += refund.amount;
         if !made.insert(refund.id) {
-            wrong.push((refund.charge.show(), format!("{} was refunded twice", refund.id)));
+            wrong.push((refund.charge.journal(), format!("{} was refunded twice", refund.id)));
         }
     }
     let of_baskets: BTreeSet<PaymentId> = ledgers.values().flat_map(Ledger::debits_of_baskets).collect();
     let mut captured: BTreeSet<PaymentId> = BTreeSet::new();
     for charge in records.iter().flat_map(|records| &records.charges).filter(|charge| charge.captured) {
-        let show = charge.id.show();
+        let show = charge.id.journal();
         if !captured.insert(charge.id) {
             wrong.push((show, format!("{} was captured twice", charge.id)));
         }

@@ -5,7 +5,7 @@ use std::fmt;
 
 use domain::Event;
 use ledger::{Fault, Ledger};
-use types::ShowId;
+use types::JournalId;
 
 use super::{
     Ballot, Entry, History, Journal, Millis, ModelPayment, ModelReservation, Operation, ProviderRecords,
@@ -20,7 +20,7 @@ const LEASE: Millis = 2_000;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
     pub invariant: &'static str,
-    pub show: Option<ShowId>,
+    pub show: Option<JournalId>,
     pub why: String,
 }
 
@@ -62,7 +62,7 @@ pub fn check(history: &History) -> Verdict {
         provided: ProviderRecords::default(),
     };
     checker.verdict.operations = history.operations.len();
-    let mut shows: BTreeMap<ShowId, Vec<&Journal>> = BTreeMap::new();
+    let mut shows: BTreeMap<JournalId, Vec<&Journal>> = BTreeMap::new();
     for journal in &history.journals {
         checker.verdict.entries += journal.entries.len();
         shows.entry(journal.show).or_default().push(journal);
@@ -86,17 +86,17 @@ pub fn check(history: &History) -> Verdict {
 struct Checker<'a> {
     history: &'a History,
     verdict: Verdict,
-    ledgers: BTreeMap<ShowId, Ledger>,
+    ledgers: BTreeMap<JournalId, Ledger>,
     /// What the journals did as providers.
     provided: ProviderRecords,
 }
 
 impl Checker<'_> {
-    fn wrong(&mut self, invariant: &'static str, show: ShowId, why: String) {
+    fn wrong(&mut self, invariant: &'static str, show: JournalId, why: String) {
         self.verdict.wrong.push(Violation { invariant, show: Some(show), why });
     }
 
-    fn show(&mut self, show: ShowId, journals: &[&Journal]) {
+    fn show(&mut self, show: JournalId, journals: &[&Journal]) {
         for journal in journals {
             self.numbers_and_ballots(journal);
         }
@@ -152,7 +152,7 @@ impl Checker<'_> {
 
     /// Committed parts of two journals have equal hashes (S4), and no ballot has two different entries with the same
     /// number (S3).
-    fn same_prefixes(&mut self, show: ShowId, journals: &[&Journal]) {
+    fn same_prefixes(&mut self, show: JournalId, journals: &[&Journal]) {
         for (no, one) in journals.iter().enumerate() {
             for other in &journals[no + 1..] {
                 for (a, b) in one.entries.iter().zip(&other.entries) {
@@ -173,7 +173,7 @@ impl Checker<'_> {
     }
 
     /// Each key occurs in one group, and a client has sent it (S7).
-    fn keys(&mut self, show: ShowId, committed: &[&Entry]) {
+    fn keys(&mut self, show: JournalId, committed: &[&Entry]) {
         let mut at: BTreeMap<String, (u64, usize)> = BTreeMap::new();
         let history = self.history;
         let of_show = history.operations.iter().filter(|operation| operation.show == show);
@@ -211,13 +211,13 @@ impl Checker<'_> {
         }
     }
 
-    fn operations(&self, show: ShowId) -> impl Iterator<Item = &Operation> {
+    fn operations(&self, show: JournalId) -> impl Iterator<Item = &Operation> {
         self.history.operations.iter().filter(move |operation| operation.show == show)
     }
 
     /// Each acknowledged command is at the position that its response named (S2), and the positions follow the order
     /// of the responses.
-    fn answers(&mut self, show: ShowId, committed: &[&Entry]) {
+    fn answers(&mut self, show: JournalId, committed: &[&Entry]) {
         let mut found = Vec::new();
         let mut done: Vec<(Millis, Millis, u64, u64)> = Vec::new();
         for operation in self.operations(show) {
@@ -261,7 +261,7 @@ impl Checker<'_> {
     }
 
     /// A read that is not marked as possibly stale is not older than the lease.
-    fn reads(&mut self, show: ShowId) {
+    fn reads(&mut self, show: JournalId) {
         let mut acknowledged: Vec<(Millis, u64)> = self
             .operations(show)
             .filter_map(|operation| match operation.outcome {
@@ -285,7 +285,7 @@ impl Checker<'_> {
     }
 
     /// Read models equal the fold of the committed journal (S6).
-    fn models(&mut self, show: ShowId, committed: &[&Entry]) {
+    fn models(&mut self, show: JournalId, committed: &[&Entry]) {
         for model in self.history.models.iter().filter(|model| model.show == show) {
             let at = format!("the read models of {}", model.region);
             if model.upto > committed.len() as u64 {

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 pub use check::{Verdict, Violation, check, hex};
 use domain::{CommandRecord, PaymentStatus, ReservationStatus};
 use serde::{Deserialize, Serialize};
-use types::{PaymentId, RefundId, ReservationId, ShowId};
+use types::{JournalId, PaymentId, RefundId, ReservationId};
 
 /// Milliseconds on the clock of the recorder. All operations of one client use the same clock.
 pub type Millis = u64;
@@ -29,7 +29,7 @@ pub struct History {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Operation {
     pub client: u32,
-    pub show: ShowId,
+    pub show: JournalId,
     /// The digest of the idempotency key as in the journal, in hex. `None`: the request had no key.
     pub key: Option<String>,
     /// A description for people.
@@ -70,7 +70,7 @@ pub enum Response {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Journal {
     pub region: String,
-    pub show: ShowId,
+    pub show: JournalId,
     /// Later entries are not known to be committed there.
     pub committed: u64,
     /// Beginning with the first entry.
@@ -117,7 +117,7 @@ pub struct ProviderRefund {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Model {
     pub region: String,
-    pub show: ShowId,
+    pub show: JournalId,
     pub upto: u64,
     pub reservations: BTreeMap<ReservationId, ModelReservation>,
     pub payments: BTreeMap<PaymentId, ModelPayment>,

@@ -187,6 +187,11 @@ impl JournalStore {
         self.fold_from(journal, None, (0, Vec::new()), upto).await
     }
 
+    /// As [`Self::fold`], for a journal of a known kind.
+    pub async fn load<A: Aggregate>(&self, id: A::Id, upto: u64) -> Result<Option<A>, JournalError> {
+        self.fold_from(id.into(), None, (0, Vec::new()), upto).await
+    }
+
     /// As [`Self::fold`], but continues from the `known` state or else from the snapshot, if the journal contains that
     /// state's last entry.
     pub async fn state_at(
@@ -237,13 +242,13 @@ impl JournalStore {
 
     /// Folds the entries after the one with the number and hash `from`. Decodes pages of a long journal in parallel
     /// while others arrive and are folded.
-    async fn fold_from(
+    async fn fold_from<A: Aggregate>(
         &self,
         journal: JournalId,
-        mut state: Option<JournalState>,
+        mut state: Option<A>,
         from: (u64, Vec<u8>),
         upto: u64,
-    ) -> Result<Option<JournalState>, JournalError> {
+    ) -> Result<Option<A>, JournalError> {
         let mut last = from.0;
         let rows = rows(self.pool.get().await?, journal, last, upto).await?;
         let mut before = from;
@@ -266,8 +271,7 @@ impl JournalStore {
             }
             for entry in page {
                 last = entry.seq;
-                state = JournalState::fold(state, last, &entry.groups)
-                    .map_err(|why| corrupt(journal, last, why))?;
+                state = A::fold(state, last, &entry.groups).map_err(|why| corrupt(journal, last, why))?;
             }
         }
         if last == upto { Ok(state) } else { Err(corrupt(journal, last + 1, "the entry is missing")) }

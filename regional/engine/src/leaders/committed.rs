@@ -2,6 +2,7 @@
 
 use std::sync::{Arc, RwLock, RwLockReadGuard};
 
+use common::RecordsId;
 use domain::{Aggregate, CommandRecord, JournalState};
 
 use super::Deps;
@@ -13,14 +14,22 @@ pub(super) struct Committed {
     pub state: Arc<RwLock<JournalState>>,
     /// Only a show has one.
     pub seat_map: Option<Arc<LiveSeatMap>>,
+    /// Records have their own read models, which follow the store instead of the projection.
+    pub records: Option<RecordsId>,
 }
 
 impl Committed {
     /// `state` ends with the first entry of the leadership.
     pub fn new(state: JournalState, epoch: u64, lease: Arc<ReadLease>, deps: &Deps) -> Self {
-        // The `Led` entry changes no seat, so a watcher that has seen all entries before it continues without a gap.
-        let seat_map = |show| LiveSeatMap::new(epoch, state.seq() - 1, show, lease, deps.metrics.clone());
-        Self { seat_map: state.as_show().map(seat_map), state: Arc::new(RwLock::new(state)) }
+        let (seat_map, records) = match &state {
+            // The `Led` entry changes no seat, so a watcher that has seen all entries before it continues without a gap.
+            JournalState::Show(show) => {
+                (Some(LiveSeatMap::new(epoch, state.seq() - 1, show, lease, deps.metrics.clone())), None)
+            }
+            JournalState::Day(_) | JournalState::Book(_) => (None, None),
+            JournalState::Records(records) => (None, Some(records.id)),
+        };
+        Self { state: Arc::new(RwLock::new(state)), seat_map, records }
     }
 
     pub fn read(&self) -> RwLockReadGuard<'_, JournalState> {
@@ -33,24 +42,24 @@ impl Committed {
 
     /// Tells the read models about the first entry of the leadership.
     pub fn announce(&self, groups: &[Arc<CommandRecord>], deps: &Deps) {
-        match &*self.read() {
-            JournalState::Records(records) => deps.commits.notify_records(records.id),
-            state => deps.projector.led(state, groups),
+        match self.records {
+            Some(records) => deps.commits.notify_records(records),
+            None => deps.projector.led(&self.read(), groups),
         }
     }
 
     /// Applies a committed entry, and tells watchers and read models.
     pub fn apply(&self, seq: u64, groups: &[Arc<CommandRecord>], deps: &Deps) {
         let mut state = self.state.write().expect("never poisoned");
-        let applied = match &mut *state {
-            JournalState::Records(records) => {
-                let applied = records.apply(seq, groups);
-                deps.commits.notify_records(records.id);
+        let applied = match self.records {
+            Some(records) => {
+                let applied = state.apply(seq, groups);
+                deps.commits.notify_records(records);
                 applied
             }
-            state => deps.projector.apply(state, seq, groups),
+            None => deps.projector.apply(&mut state, seq, groups),
         };
-        if let Some((seat_map, show)) = self.seat_map.as_ref().zip(state.as_show()) {
+        if let (Some(seat_map), JournalState::Show(show)) = (&self.seat_map, &*state) {
             seat_map.publish(show);
         }
         if let Err(why) = applied {

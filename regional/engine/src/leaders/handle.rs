@@ -1,10 +1,12 @@
 //! Typed access to the journals that this process leads. The type of an id selects the state that can be read and the
 //! commands that can be sent; the leaders themselves are the same for all kinds.
 
+use std::any::{Any, TypeId};
 use std::marker::PhantomData;
 use std::sync::Arc;
 
-use common::{BookId, DayId, JournalId, JournalKind, Problem, ShowId};
+use common::{BookId, DayId, JournalId, JournalKind, Problem, RecordsId, ShowId};
+use domain::records::Records;
 use domain::{Aggregate, Command, Day, GiftBook, JournalState, Sales, SalesCommand, Show};
 use futures::future::BoxFuture;
 use http::HeaderMap;
@@ -14,11 +16,28 @@ use crate::headers::mark;
 use crate::seat_map::LiveSeatMap;
 
 /// A journal's state, or a part of it.
-pub trait View: 'static {
-    /// Decided by the id alone, so that a request with a wrong id does not make this process lead the journal.
-    fn exists_in(journal: JournalId) -> bool;
+pub trait View: Any + Sized {
+    fn of(state: &JournalState) -> Option<&Self> {
+        let aggregate: &dyn Any = match state {
+            JournalState::Show(show) => &**show,
+            JournalState::Day(day) => &**day,
+            JournalState::Book(book) => &**book,
+            JournalState::Records(records) => records,
+        };
+        aggregate.downcast_ref()
+    }
+}
 
-    fn of(state: &JournalState) -> Option<&Self>;
+impl View for Sales {
+    fn of(state: &JournalState) -> Option<&Self> {
+        state.sales()
+    }
+}
+
+impl View for JournalState {
+    fn of(state: &JournalState) -> Option<&Self> {
+        Some(state)
+    }
 }
 
 /// An id under which a journal is read and takes commands.
@@ -27,45 +46,37 @@ pub trait Address: Copy + Send + Into<JournalId> {
     type Command: Send + Into<Command>;
 }
 
-macro_rules! address {
-    ($id:ty, $view:ty, $command:ty, $kinds:pat, $accessor:ident) => {
+/// The id of an order names its journal, but not the kind.
+impl Address for JournalId {
+    type View = Sales;
+    type Command = SalesCommand;
+}
+
+macro_rules! aggregates {
+    ($($id:ty => $aggregate:ty),+) => {$(
+        impl View for $aggregate {}
+
         impl Address for $id {
-            type View = $view;
-            type Command = $command;
+            type View = $aggregate;
+            type Command = <$aggregate as Aggregate>::Command;
         }
+    )+};
+}
 
-        impl View for $view {
-            fn exists_in(journal: JournalId) -> bool {
-                matches!(journal.kind(), $kinds)
-            }
+aggregates!(ShowId => Show, DayId => Day, BookId => GiftBook, RecordsId => Records);
 
-            fn of(state: &JournalState) -> Option<&Self> {
-                state.$accessor()
-            }
-        }
+/// The id, if the journal has the view `A`. The id alone decides, so that a request with a wrong one does not make this
+/// process lead the journal.
+pub(crate) fn checked<A: View>(journal: JournalId) -> Result<JournalId, LeaderError> {
+    let (whole, sales) = (TypeId::of::<JournalState>(), TypeId::of::<Sales>());
+    let views: &[TypeId] = match journal.kind() {
+        JournalKind::Show(_) => &[TypeId::of::<Show>(), sales, whole],
+        JournalKind::Day(_) => &[TypeId::of::<Day>(), sales, whole],
+        JournalKind::Book(_) => &[TypeId::of::<GiftBook>(), whole],
+        // No id in a request may reach them.
+        JournalKind::Records(_) => &[TypeId::of::<Records>()],
     };
-}
-
-address!(ShowId, Show, <Show as Aggregate>::Command, JournalKind::Show(_), as_show);
-address!(DayId, Day, <Day as Aggregate>::Command, JournalKind::Day(_), as_day);
-address!(BookId, GiftBook, <GiftBook as Aggregate>::Command, JournalKind::Book(_), as_book);
-// The id of an order names its journal, but not the kind.
-address!(JournalId, Sales, SalesCommand, JournalKind::Show(_) | JournalKind::Day(_), sales);
-
-impl View for JournalState {
-    /// Records are read from their tables, and changed only by [`super::Leaders::store`].
-    fn exists_in(journal: JournalId) -> bool {
-        !matches!(journal.kind(), JournalKind::Records(_))
-    }
-
-    fn of(state: &JournalState) -> Option<&Self> {
-        Some(state)
-    }
-}
-
-/// The id, if the journal has the view `A`.
-pub(super) fn checked<A: View>(journal: JournalId) -> Result<JournalId, LeaderError> {
-    if A::exists_in(journal) { Ok(journal) } else { Err(LeaderError::NoJournal) }
+    if views.contains(&TypeId::of::<A>()) { Ok(journal) } else { Err(LeaderError::NoJournal) }
 }
 
 /// A journal that this process leads, seen as an `A`.

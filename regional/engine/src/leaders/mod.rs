@@ -41,7 +41,7 @@ use watch::LaggingJournals;
 
 use active::ActiveJournals;
 use committed::Committed;
-use handle::checked;
+pub(crate) use handle::checked;
 pub use handle::{Address, Handle, View};
 pub use records::{Position, Revision};
 pub use replay_cache::ReplayCache;

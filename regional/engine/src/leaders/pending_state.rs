@@ -56,7 +56,8 @@ mod tests {
         let mut stage = Stage::new();
         let held = stage.reserve(UserId::new(), &["A3"]).unwrap();
         let committed = Arc::new(RwLock::new(JournalState::from(stage.state)));
-        let mut decided = PendingState::new(Committed { state: committed.clone(), seat_map: None });
+        let mut decided =
+            PendingState::new(Committed { state: committed.clone(), seat_map: None, records: None });
         assert_eq!(decided.next_deadline(), committed.read().unwrap().next_deadline());
         let lapsed = Event::Lapsed { reservation: held };
         let group = CommandRecord::new(stage.now, vec![lapsed]);

@@ -1,13 +1,13 @@
 //! What the leader of a journal of records does for callers.
 
-use common::{JournalId, JournalKind, RecordsId};
+use common::{JournalId, RecordsId};
 use domain::records::{Records, Store, StoreOutcome};
-use domain::{Command, CommandRecord, CommandRequest, Event, Refusal};
+use domain::{CommandRecord, CommandRequest, Event, Refusal};
 use futures::future::BoxFuture;
 use replication::Ballot;
 use serde::{Deserialize, Serialize};
 
-use super::{CommandResult, LeaderError, Leaders, Link, task};
+use super::{CommandResult, Handle, LeaderError, Leaders, Link, task};
 
 /// A committed entry. A store that has an entry with this number and ballot has the committed journal up to there, even if
 /// its own mark is lower.
@@ -29,12 +29,14 @@ impl Link {
     fn position(&self) -> Position {
         Position { seq: self.committed.read().seq(), ballot: self.ballot }
     }
+}
 
-    fn read_records<T>(&self, look: impl FnOnce(&Records) -> T) -> Result<(T, Revision), LeaderError> {
-        let state = self.committed.read();
-        let records = state.as_records().ok_or(LeaderError::NoJournal)?;
-        let at = Position { seq: records.head.seq, ballot: self.ballot };
-        Ok((look(records), Revision { number: records.revision, at }))
+impl Handle<Records> {
+    fn with_revision<T>(&self, look: impl FnOnce(&Records) -> T) -> (T, Revision) {
+        self.read(|records| {
+            let at = Position { seq: records.head.seq, ballot: self.link.ballot };
+            (look(records), Revision { number: records.revision, at })
+        })
     }
 }
 
@@ -50,9 +52,9 @@ impl Leaders {
 
     /// The latest revision, with the proof that no other process has led since this call began.
     pub async fn revision(&self, journal: RecordsId) -> Result<Revision, LeaderError> {
-        let link = self.requested(journal.into(), None).await?;
-        link.lease.confirm_now().await?;
-        Ok(link.read_records(|_| ())?.1)
+        let handle = self.get(journal).await?;
+        handle.prove_current().await?;
+        Ok(handle.with_revision(|_| ()).1)
     }
 
     /// Stores records, and returns the revision afterwards. The first store opens the journal, which the registry must
@@ -64,17 +66,11 @@ impl Leaders {
     ) -> BoxFuture<'_, Result<(StoreOutcome, Revision), LeaderError>> {
         Box::pin(async move {
             let (id, after) = (store.id, store.after);
-            if JournalId::from(journal).kind() != JournalKind::Records(journal) {
-                return Err(LeaderError::NoJournal);
-            }
             if after == 0 {
                 let events = vec![Event::RecordsOpened { journal }];
-                let group = CommandRecord::new(task::now(), events);
-                self.requested(journal.into(), Some(group)).await?;
+                self.create(journal, CommandRecord::new(task::now(), events)).await?;
             }
-            let command = Command::Store(Box::new(store));
-            let request = CommandRequest::new(command);
-            let (link, result) = self.send(journal.into(), request).await?;
+            let (handle, result) = self.execute(journal, CommandRequest::new(store)).await?;
             match result {
                 CommandResult::Refused { refusal: Refusal::UpgradeNotFinished, .. } => {
                     Err(LeaderError::Unavailable("the platform version is not known yet".into()))
@@ -82,8 +78,8 @@ impl Leaders {
                 CommandResult::Refused { refusal, .. } => {
                     Err(LeaderError::Broken(format!("{journal}: {refusal:?}")))
                 }
-                CommandResult::Done { .. } => link.read_records(|_| StoreOutcome::Stored),
-                CommandResult::Already => link.read_records(|records| records.outcome(id, after)),
+                CommandResult::Done { .. } => Ok(handle.with_revision(|_| StoreOutcome::Stored)),
+                CommandResult::Already => Ok(handle.with_revision(|records| records.outcome(id, after))),
             }
         })
     }

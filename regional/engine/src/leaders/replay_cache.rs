@@ -50,8 +50,8 @@ impl ReplayCache {
         let mut states = self.states();
         states.remove(journal);
         let is_long = state.seq() >= LONG;
-        if states.size + size(&state) <= MAX_SIZE || (is_long && states.long < MIN_LONG_STATES) {
-            states.size += size(&state);
+        if states.size + state.weight() <= MAX_SIZE || (is_long && states.long < MIN_LONG_STATES) {
+            states.size += state.weight();
             states.long += usize::from(is_long);
             states.by_journal.insert(journal, CachedState { ballot, state, at: Instant::now() });
         }
@@ -86,14 +86,10 @@ impl ReplayCache {
 impl States {
     fn remove(&mut self, journal: JournalId) -> Option<CachedState> {
         let kept = self.by_journal.remove(&journal)?;
-        self.size -= size(&kept.state);
+        self.size -= kept.state.weight();
         self.long -= usize::from(kept.state.seq() >= LONG);
         Some(kept)
     }
-}
-
-fn size(state: &JournalState) -> u64 {
-    state.as_show().map_or(0, |show| u64::from(show.plan.seats())) + state.seq()
 }
 
 #[cfg(test)]

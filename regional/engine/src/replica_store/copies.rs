@@ -22,7 +22,7 @@ use tokio_util::sync::CancellationToken;
 use super::commits::{Commits, Watched};
 use crate::headers::mark;
 use crate::journal::{JournalError, JournalStore};
-use crate::leaders::View;
+use crate::leaders::checked;
 use crate::metrics::Metrics;
 use crate::read_lease::ReadLease;
 use crate::seat_map::LiveSeatMap;
@@ -94,9 +94,7 @@ impl Copies {
 
     /// The copy of any show whose journal is in this store, including one that this region owns and cannot lead.
     pub async fn kept(&self, show: ShowId) -> Option<Arc<Copy>> {
-        if !Show::exists_in(show.into()) {
-            return None;
-        }
+        checked::<Show>(show.into()).ok()?;
         let slot = self.0.slots().entry(show).or_default().clone();
         let made = slot.get_or_try_init(|| self.0.clone().begin(show)).await;
         match made {

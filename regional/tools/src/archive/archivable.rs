@@ -1,26 +1,25 @@
-//! Decides whether a show can be archived: it is over, all its entries are committed and valid, and no
+//! Decides whether a journal can be archived: it is over, all its entries are committed and valid, and no
 //! reservation, payment or refund is open.
 
 use anyhow::Context;
-use common::ShowId;
+use common::JournalId;
 use data_encoding::HEXLOWER;
-use domain::{RefundStatus, ReservationStatus, Show, ShowStatus};
-use engine::journal::Journal;
+use domain::{Aggregate, Day, DisputeStatus, JournalState, RefundStatus, ReservationStatus, Sales, Show};
 use jiff::Timestamp;
 use replication::Ballot;
 
 use super::file::{Archived, Line};
 use crate::verify::{self, Store};
 
-/// Returns the show for a file, or why it is not archived. Holds the journal in memory, as the show's leader
+/// Returns the journal for a file, or why it is not archived. Holds the journal in memory, as its leader
 /// would.
 pub(super) async fn read_if_archivable(
     store: &Store,
-    show: ShowId,
+    journal: JournalId,
     before: Timestamp,
 ) -> anyhow::Result<Result<(Archived, Vec<Line>), String>> {
-    // Makes all checks of `marquee verify`, so that no defective show is archived.
-    let (breaches, behind) = match verify::one_show(store, show).await? {
+    // Makes all checks of `marquee verify`, so that no defective journal is archived.
+    let (breaches, behind) = match verify::one_journal(store, journal).await? {
         Some(checked) => checked,
         None => return Ok(Err("it is gone".into())),
     };
@@ -31,30 +30,39 @@ pub(super) async fn read_if_archivable(
     if behind {
         return Ok(Err("its read models have not followed its journal yet".into()));
     }
-    read(store, show, before).await
+    read(store, journal, before).await
 }
 
 async fn read(
     store: &Store,
-    show: ShowId,
+    journal: JournalId,
     before: Timestamp,
 ) -> anyhow::Result<Result<(Archived, Vec<Line>), String>> {
-    let journal = Journal::new(store.pool.clone());
-    let Some(head) = journal.head(show).await? else { return Ok(Err("it is gone".into())) };
+    let Some(head) = store.journals().head(journal).await? else { return Ok(Err("it is gone".into())) };
     if head.promised == Ballot::ARCHIVED {
         return Ok(Err("it is archived already".into()));
     }
     if head.committed != head.last.seq {
         return Ok(Err(format!("only {} of {} entries are committed", head.committed, head.last.seq)));
     }
-    let lines = lines(store, show, head.last.seq).await?;
+    let lines = lines(store, journal, head.last.seq).await?;
     let mut state = None;
     for line in &lines {
         let groups = domain::decode(line.format, line.events.as_bytes()).map_err(anyhow::Error::msg)?;
-        state = Show::fold(state, line.seq, &groups).map_err(anyhow::Error::msg)?;
+        state = JournalState::fold(state, line.seq, &groups).map_err(anyhow::Error::msg)?;
     }
-    let Some(state) = state else { return Ok(Err("it was never created".into())) };
-    if let Some(why) = blocker(&state, before) {
+    // The head in a file describes a business day as a blank show.
+    let (blocker, listed) = match state {
+        Some(JournalState::Show(show)) => (open_in_show(&show), *show),
+        Some(JournalState::Day(day)) => (open_in_day(&day, before), domain::legacy::day_as_show(&day)),
+        Some(JournalState::Book(_) | JournalState::Records(_)) => return Ok(Err("it never ends".into())),
+        None => return Ok(Err("it was never created".into())),
+    };
+    let ends = listed.plan.facts.ends_at(listed.starts_at);
+    if ends >= before {
+        return Ok(Err(format!("it ends at {ends}")));
+    }
+    if let Some(why) = blocker {
         return Ok(Err(why));
     }
     let hash = HEXLOWER.encode(head.last.digest.as_slice());
@@ -62,14 +70,14 @@ async fn read(
         return Ok(Err("it changed meanwhile; the next run tries again".into()));
     }
     let (promised, accepted, seq) = (head.promised, head.last.ballot, head.last.seq);
-    let (title, starts_at) = (state.plan.facts.title.clone(), state.starts_at);
-    Ok(Ok((Archived { show, title, starts_at, promised, accepted, seq, hash }, lines)))
+    let (title, starts_at) = (listed.plan.facts.title.clone(), listed.starts_at);
+    Ok(Ok((Archived { journal, title, starts_at, promised, accepted, seq, hash }, lines)))
 }
 
-async fn lines(store: &Store, show: ShowId, upto: u64) -> anyhow::Result<Vec<Line>> {
+async fn lines(store: &Store, journal: JournalId, upto: u64) -> anyhow::Result<Vec<Line>> {
     let select = "SELECT seq, epoch, session, attempt, at, format, hash, events FROM show_journal
                    WHERE show_id = $1 AND seq <= $2 ORDER BY seq";
-    let rows = store.pool.get().await?.query(select, &[&show.0, &i64::try_from(upto)?]).await?;
+    let rows = store.pool.get().await?.query(select, &[&journal.0, &i64::try_from(upto)?]).await?;
     rows.iter()
         .map(|row| {
             let number = |column: &str| u64::try_from(row.get::<_, i64>(column));
@@ -90,50 +98,42 @@ async fn lines(store: &Store, show: ShowId, upto: u64) -> anyhow::Result<Vec<Lin
         .collect()
 }
 
-/// Why the show cannot be archived yet: it has not ended, or something is open. None if it can be archived.
-fn blocker(show: &Show, before: Timestamp) -> Option<String> {
-    let ends = show.plan.facts.ends_at(show.starts_at);
-    if ends >= before {
-        return Some(format!("it ends at {ends}"));
-    }
+fn open_in_show(show: &Show) -> Option<String> {
+    let voucher = show.redemptions.iter().find(|(_, redemption)| redemption.due_at().is_some());
+    voucher.map(|(id, _)| format!("unsettled: {id} is under way")).or_else(|| open_in_sales(&show.sales))
+}
+
+fn open_in_day(day: &Day, before: Timestamp) -> Option<String> {
     // A business day has up to 25 hours, and its journal takes baskets for two more.
-    if show.id().is_day() && before.duration_since(show.starts_at).as_hours() < 27 {
+    if before.duration_since(day.sales.heading.starts_at).as_hours() < 27 {
         return Some("its business day has not ended".into());
     }
-    if let Some((order, _)) = show.gift_work().next() {
+    if let Some((order, _)) = day.gift_work().next() {
         return Some(format!("unsettled: the gift card of {order} is under way"));
     }
-    if let Some(basket) = show.baskets().unfinished().next() {
+    if let Some(basket) = day.baskets.unfinished().next() {
         return Some(format!("unsettled: {} is under way", basket.id));
     }
-    if let Some(payment) = show.payments.values().find(|payment| payment.is_open()) {
+    open_in_sales(&day.sales)
+}
+
+fn open_in_sales(sales: &Sales) -> Option<String> {
+    if let Some(payment) = sales.payments.values().find(|payment| payment.is_open()) {
         return Some(format!("unsettled: {} is under way", payment.id));
     }
-    if let Some(refund) = show.refunds.values().find(|refund| refund.status == RefundStatus::Pending) {
+    if let Some(refund) = sales.refunds.values().find(|refund| refund.status == RefundStatus::Pending) {
         return Some(format!("unsettled: {} is under way", refund.id));
     }
-    if let Some((id, _)) = show.redemptions.iter().find(|(_, redemption)| redemption.due_at().is_some()) {
-        return Some(format!("unsettled: {id} is under way"));
-    }
-    if let Some(held) = show.reservations.values().find(|r| r.status == ReservationStatus::Reserved) {
+    let order_with = |status| sales.reservations.values().find(|order| order.status == status);
+    if let Some(held) = order_with(ReservationStatus::Reserved) {
         return Some(format!("unsettled: {} is held", held.id));
     }
-    if let Some(payment) = show.payments.values().find(|payment| payment.outstanding() > 0) {
-        return Some(format!(
-            "unsettled: {} of {} is owed to the customer",
-            payment.outstanding(),
-            payment.id
-        ));
+    if let Some(owing) = sales.payments.values().find(|payment| payment.outstanding() > 0) {
+        return Some(format!("unsettled: {} of {} is owed to the customer", owing.outstanding(), owing.id));
     }
-    if let Some(payment) =
-        show.payments.values().find(|p| p.dispute_status() == Some(domain::DisputeStatus::Open))
-    {
+    if let Some(payment) = sales.payments.values().find(|p| p.dispute_status() == Some(DisputeStatus::Open)) {
         return Some(format!("unsettled: {} is disputed", payment.id));
     }
-    if show.status == ShowStatus::Canceled
-        && let Some(left) = show.reservations.values().find(|r| r.status == ReservationStatus::Paid)
-    {
-        return Some(format!("unsettled: the show is canceled, and {} is not", left.id));
-    }
-    None
+    let left = order_with(ReservationStatus::Paid).filter(|_| sales.heading.is_canceled)?;
+    Some(format!("unsettled: the show is canceled, and {} is not", left.id))
 }

@@ -2,7 +2,7 @@
 //!
 //! ```text
 //! {"marquee_archive":1,"region":"eu","month":"2025-03"}
-//! {"show":"shw_…","title":…,"promised":{…},"accepted":{…},"seq":2,"hash":"…"}    one for each show, then its entries
+//! {"show":"shw_…","title":…,"promised":{…},"accepted":{…},"seq":2,"hash":"…"}    one for each journal, then its entries
 //! {"seq":1,"ballot":{…},"at":"…","format":1,"hash":"…","events":"[…]"}
 //! {"seq":2,…}
 //! {"shows":1,"entries":2,"sha256":"…"}                                           of all lines before
@@ -16,7 +16,7 @@ use std::io::{BufRead, BufReader, Write};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, bail, ensure};
-use common::ShowId;
+use common::JournalId;
 use data_encoding::HEXLOWER;
 use engine::journal::chain;
 use flate2::Compression;
@@ -41,10 +41,11 @@ struct First {
     month: String,
 }
 
-/// A show's head as it was archived.
+/// A journal's head as it was archived.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Archived {
-    pub show: ShowId,
+    #[serde(rename = "show")]
+    pub journal: JournalId,
     pub title: String,
     pub starts_at: Timestamp,
     pub promised: Ballot,
@@ -68,7 +69,8 @@ pub struct Line {
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Last {
-    shows: u64,
+    #[serde(rename = "shows")]
+    journals: u64,
     entries: u64,
     sha256: String,
 }
@@ -78,7 +80,8 @@ struct Last {
 pub struct Contents {
     pub region: String,
     pub month: String,
-    pub shows: Vec<Archived>,
+    #[serde(rename = "shows")]
+    pub journals: Vec<Archived>,
     pub entries: u64,
 }
 
@@ -128,7 +131,7 @@ pub(super) fn of_month(folder: &Path, region: &str, month: &str) -> anyhow::Resu
 pub(super) struct Writer {
     out: GzEncoder<File>,
     sum: Sha256,
-    shows: u64,
+    journals: u64,
     entries: u64,
     unfinished: PathBuf,
     finished: PathBuf,
@@ -148,18 +151,18 @@ impl Writer {
         let file = File::options().write(true).create_new(true).mode(0o600).open(&unfinished);
         let file = file.with_context(|| format!("{} cannot be created", unfinished.display()))?;
         let out = GzEncoder::new(file, Compression::default());
-        let mut writer = Self { out, sum: Sha256::new(), shows: 0, entries: 0, unfinished, finished };
+        let mut writer = Self { out, sum: Sha256::new(), journals: 0, entries: 0, unfinished, finished };
         let (region, month) = (region.to_owned(), month.to_owned());
         writer.line(&First { marquee_archive: FORMAT, region, month })?;
         Ok(writer)
     }
 
-    pub fn show(&mut self, show: &Archived, lines: &[Line]) -> anyhow::Result<()> {
-        self.line(show)?;
+    pub fn journal(&mut self, journal: &Archived, lines: &[Line]) -> anyhow::Result<()> {
+        self.line(journal)?;
         for line in lines {
             self.line(line)?;
         }
-        self.shows += 1;
+        self.journals += 1;
         self.entries += lines.len() as u64;
         Ok(())
     }
@@ -174,7 +177,7 @@ impl Writer {
     /// Completes the file, flushes it to disk, and gives it its name.
     pub fn finish(mut self) -> anyhow::Result<PathBuf> {
         let sha256 = HEXLOWER.encode(&self.sum.clone().finalize());
-        self.line(&Last { shows: self.shows, entries: self.entries, sha256 })?;
+        self.line(&Last { journals: self.journals, entries: self.entries, sha256 })?;
         let file = self.out.finish()?;
         file.sync_all()?;
         // `rename` would replace an existing file.
@@ -238,41 +241,42 @@ fn read(
     let mut sum = Sha256::new();
     let first: First = serde_json::from_slice(&next(&mut input, &mut sum)?)?;
     ensure!(first.marquee_archive == FORMAT, "format {} is unknown", first.marquee_archive);
-    let mut contents = Contents { region: first.region, month: first.month, shows: Vec::new(), entries: 0 };
+    let mut contents =
+        Contents { region: first.region, month: first.month, journals: Vec::new(), entries: 0 };
     loop {
         let before = sum.clone();
         let line = next(&mut input, &mut sum)?;
-        let Ok(show) = serde_json::from_slice::<Archived>(&line) else {
+        let Ok(journal) = serde_json::from_slice::<Archived>(&line) else {
             let last: Last = serde_json::from_slice(&line).context("neither a show nor the last line")?;
             ensure!(last.sha256 == HEXLOWER.encode(&before.finalize()), "the checksum does not match");
-            let counts = (contents.shows.len() as u64, contents.entries);
-            ensure!((last.shows, last.entries) == counts, "the file should have {} shows", last.shows);
+            let counts = (contents.journals.len() as u64, contents.entries);
+            ensure!((last.journals, last.entries) == counts, "the file should have {} shows", last.journals);
             ensure!(input.fill_buf()?.is_empty(), "data follows the last line");
             return Ok(contents);
         };
-        read_show(&show, &mut input, &mut sum, entry).with_context(|| show.show.to_string())?;
-        contents.entries += show.seq;
-        contents.shows.push(show);
+        read_journal(&journal, &mut input, &mut sum, entry).with_context(|| journal.journal.to_string())?;
+        contents.entries += journal.seq;
+        contents.journals.push(journal);
     }
 }
 
-fn read_show(
-    show: &Archived,
+fn read_journal(
+    journal: &Archived,
     input: &mut impl BufRead,
     sum: &mut Sha256,
     entry: &mut impl FnMut(&Archived, &Line) -> anyhow::Result<()>,
 ) -> anyhow::Result<()> {
     let (mut hash, mut ballot) = (Vec::new(), Ballot::default());
-    for seq in 1..=show.seq {
+    for seq in 1..=journal.seq {
         let line: Line =
             serde_json::from_slice(&next(input, sum)?).with_context(|| format!("entry {seq}"))?;
         ensure!(line.seq == seq, "entry {seq} is missing");
-        hash = chain(&hash, show.show, seq, line.ballot, line.format, line.events.as_bytes());
+        hash = chain(&hash, journal.journal, seq, line.ballot, line.format, line.events.as_bytes());
         ensure!(line.hash == HEXLOWER.encode(&hash), "entry {seq}: the hash does not match");
         ballot = line.ballot;
-        entry(show, &line)?;
+        entry(journal, &line)?;
     }
-    ensure!(show.hash == HEXLOWER.encode(&hash) && show.accepted == ballot, "its head does not match");
+    ensure!(journal.hash == HEXLOWER.encode(&hash) && journal.accepted == ballot, "its head does not match");
     Ok(())
 }
 

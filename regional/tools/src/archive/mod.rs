@@ -1,10 +1,10 @@
-//! Moves ended shows from Postgres to files. A show is written, read back, and only then removed, in a small
+//! Moves the journals of ended shows and business days from Postgres to files. A journal is written, read back, and only then removed, in a small
 //! transaction of its own.
 //!
-//! Invariants: a show is removed only while its head is exactly what a complete, verified file contains. The
+//! Invariants: a journal is removed only while its head is exactly what a complete, verified file contains. The
 //! same transaction makes the head promise [`Ballot::ARCHIVED`], so that no process in any region can lead or
-//! extend the show, however late. The head remains as the show's tombstone until its year is dropped. A run
-//! that is killed at any point leaves each show complete in Postgres or complete in a file, and the next run
+//! extend the journal, however late. The head remains as the journal's tombstone until its year is dropped. A run
+//! that is killed at any point leaves each journal complete in Postgres or complete in a file, and the next run
 //! continues.
 
 mod archivable;
@@ -15,10 +15,10 @@ mod tests;
 mod year;
 
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use anyhow::Context;
-use common::ShowId;
+use common::JournalId;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use serde::Serialize;
@@ -34,7 +34,7 @@ use remove::Removed;
 /// What to archive.
 #[derive(Clone, Debug)]
 pub struct Plan {
-    /// Archive shows that ended before this time.
+    /// Archive journals that ended before this time.
     pub before: Timestamp,
     /// The folder for the files.
     pub folder: PathBuf,
@@ -47,25 +47,26 @@ pub struct Plan {
 /// The next step of a run. An error from the caller stops the run before this step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
-    Write(ShowId),
+    Write(JournalId),
     Finish,
     Verify,
-    Remove(ShowId),
-    Removed(ShowId),
+    Remove(JournalId),
+    Removed(JournalId),
 }
 
-/// A show that was not archived, and why.
+/// A journal that was not archived, and why.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Skipped {
-    pub show: ShowId,
+    #[serde(rename = "show")]
+    pub journal: JournalId,
     pub why: String,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Outcome {
-    /// Ended shows that were examined.
+    /// Ended journals that were examined.
     pub ended: u64,
-    /// Archived shows, or with `dry_run` those that would be.
+    /// Archived journals, or with `dry_run` those that would be.
     pub archived: u64,
     pub entries: u64,
     pub files: Vec<PathBuf>,
@@ -75,7 +76,7 @@ pub struct Outcome {
 /// The key of the lock. Any number will do, as long as all versions use the same.
 const LOCK: i64 = 0x6d61_7271_7565_6503;
 
-/// Archives one region's ended shows, month by month.
+/// Archives one region's ended journals, month by month.
 pub async fn archive(
     store: &Store,
     plan: &Plan,
@@ -101,27 +102,27 @@ async fn months(
     if !plan.dry_run {
         file::prepare_folder(&plan.folder, &store.region)?;
     }
-    for (month, shows) in ended(store, plan.before).await? {
-        outcome.ended += shows.len() as u64;
-        month_of(store, plan, &month, &shows, &mut outcome, step)
+    for (month, journals) in ended(store, plan.before).await? {
+        outcome.ended += journals.len() as u64;
+        month_of(store, plan, &month, &journals, &mut outcome, step)
             .await
             .with_context(|| format!("{}, shows of {month}", store.region))?;
     }
     Ok(outcome)
 }
 
-/// Shows that ended before `before` according to the read models, by the month in which they started. Only a
-/// hint: the journal decides ([`settled`]).
-async fn ended(store: &Store, before: Timestamp) -> anyhow::Result<BTreeMap<String, Vec<ShowId>>> {
+/// Journals that ended before `before` according to the read models, by the month in which they started. Only a
+/// hint: the journal decides ([`archivable`]).
+async fn ended(store: &Store, before: Timestamp) -> anyhow::Result<BTreeMap<String, Vec<JournalId>>> {
     let select = "SELECT h.show_id, s.starts_at FROM show_head h JOIN shows s ON s.id = h.show_id
                    WHERE s.ends_at < $1 AND h.promised_epoch < $2 ORDER BY h.show_id";
     let archived = i64::MAX;
     let rows = store.pool.get().await?.query(select, &[&before, &archived]).await?;
-    let mut months: BTreeMap<String, Vec<ShowId>> = BTreeMap::new();
+    let mut months: BTreeMap<String, Vec<JournalId>> = BTreeMap::new();
     for row in rows {
         let starts_at: Timestamp = row.get(1);
         let month = starts_at.to_zoned(TimeZone::UTC).strftime("%Y-%m").to_string();
-        months.entry(month).or_default().push(ShowId(row.get(0)));
+        months.entry(month).or_default().push(JournalId(row.get(0)));
     }
     Ok(months)
 }
@@ -130,24 +131,24 @@ async fn month_of(
     store: &Store,
     plan: &Plan,
     month: &str,
-    shows: &[ShowId],
+    journals: &[JournalId],
     outcome: &mut Outcome,
     step: &mut dyn FnMut(Step) -> anyhow::Result<()>,
 ) -> anyhow::Result<()> {
-    // Shows that an earlier run wrote, but did not remove.
-    let mut written: BTreeMap<ShowId, Archived> = BTreeMap::new();
+    // Journals that an earlier run wrote, but did not remove.
+    let mut written: BTreeMap<JournalId, Archived> = BTreeMap::new();
     if !plan.dry_run {
         for path in file::of_month(&plan.folder, &store.region, month)? {
             let contents = read_file(&path, |_, _| Ok(()))?;
-            written.extend(contents.shows.into_iter().map(|show| (show.show, show)));
+            written.extend(contents.journals.into_iter().map(|head| (head.journal, head)));
         }
     }
     let (mut writer, mut ready) = (None, Vec::new());
-    for show in shows {
-        let (archived, lines) = match archivable::read_if_archivable(store, *show, plan.before).await? {
+    for journal in journals {
+        let (archived, lines) = match archivable::read_if_archivable(store, *journal, plan.before).await? {
             Ok(examined) => examined,
             Err(why) => {
-                outcome.left.push(Skipped { show: *show, why });
+                outcome.left.push(Skipped { journal: *journal, why });
                 continue;
             }
         };
@@ -156,13 +157,13 @@ async fn month_of(
             outcome.archived += 1;
             continue;
         }
-        if written.get(show) != Some(&archived) {
-            step(Step::Write(*show))?;
+        if written.get(journal) != Some(&archived) {
+            step(Step::Write(*journal))?;
             if writer.is_none() {
                 writer = Some(Writer::begin(&plan.folder, &store.region, month)?);
             }
             if let Some(writer) = &mut writer {
-                writer.show(&archived, &lines)?;
+                writer.journal(&archived, &lines)?;
             }
         }
         ready.push(archived);
@@ -173,35 +174,24 @@ async fn month_of(
         step(Step::Verify)?;
         let contents = read_file(&path, |_, _| Ok(()))?;
         file::write_manifest(&path, &contents)?;
-        written.extend(contents.shows.into_iter().map(|show| (show.show, show)));
+        written.extend(contents.journals.into_iter().map(|head| (head.journal, head)));
         outcome.files.push(path);
     }
     for archived in ready {
         anyhow::ensure!(
-            written.get(&archived.show) == Some(&archived),
+            written.get(&archived.journal) == Some(&archived),
             "{} is not in a file as it was written",
-            archived.show
+            archived.journal
         );
-        step(Step::Remove(archived.show))?;
+        step(Step::Remove(archived.journal))?;
         match remove::remove(store, &archived, plan.forget_lists).await? {
             Removed::Done => outcome.archived += 1,
             Removed::HeadChanged => {
                 let why = "it changed meanwhile; the next run tries again".to_owned();
-                outcome.left.push(Skipped { show: archived.show, why });
+                outcome.left.push(Skipped { journal: archived.journal, why });
             }
         }
-        step(Step::Removed(archived.show))?;
+        step(Step::Removed(archived.journal))?;
     }
     Ok(())
-}
-
-/// The files in a folder that hold this show, newest last.
-pub fn files_with(folder: &Path, show: ShowId) -> anyhow::Result<Vec<PathBuf>> {
-    let mut found = Vec::new();
-    for path in file::all(folder)? {
-        if read_file(&path, |_, _| Ok(()))?.shows.iter().any(|archived| archived.show == show) {
-            found.push(path);
-        }
-    }
-    Ok(found)
 }

@@ -2,16 +2,20 @@
 //! restored, dropped.
 
 use std::collections::BTreeSet;
+use std::path::Path;
 use std::time::{Duration, Instant};
 
 use common::{PaymentId, ReservationId, UserId, clock};
 use domain::testing::facts;
-use domain::{Command, CommandRecord, CommandRequest, Event, Method, Reserve, SeatSelection, StartPayment};
-use engine::journal::Journal;
+use domain::{
+    Command, CommandRecord, CommandRequest, Event, Method, Reserve, SalesCommand, SeatSelection, ShowCommand,
+    StartPayment,
+};
+use engine::journal::JournalStore;
 use engine::leaders::{CommandResult, LeaderError};
 use futures::TryStreamExt;
 use jiff::SignedDuration;
-use raft::client::ShowRecord;
+use raft::client::JournalRecord;
 use regional::testing::{TestRegion, region};
 use tokio_util::sync::CancellationToken;
 
@@ -54,21 +58,17 @@ impl Stage {
     }
 
     /// A show that this process leads, with one seat sold.
-    async fn show(&self) -> (ShowId, ReservationId) {
+    async fn show(&self) -> (JournalId, ReservationId) {
         let app = &self.region.app;
         let mut facts = facts();
         let now = clock::now();
         (facts.starts_at, facts.on_sale_at) = (now + SignedDuration::from_hours(24), None);
-        let id = facts.show;
+        let id = JournalId::from(facts.show);
         let replicas = vec![region("eu")];
         let (home, owner) = (region("eu"), region("eu"));
-        app.view.note(ShowRecord { id, home, owner, epoch: 1, replicas, prior: Vec::new() });
+        app.view.note(JournalRecord { id, home, owner, epoch: 1, replicas, prior: Vec::new() });
         let events = vec![Event::Created(Box::new(facts))];
-        app.engine
-            .leaders
-            .create(id, CommandRecord { at: now, by: None, key: None, trace: None, from: None, events })
-            .await
-            .unwrap();
+        app.engine.leaders.create(id, CommandRecord::new(now, events)).await.unwrap();
         let reservation = self.reserve(id, "A3").await.unwrap();
         let pay = StartPayment {
             id: PaymentId::new(id, now, rand::random()),
@@ -78,16 +78,16 @@ impl Stage {
             limit: None,
             chance: rand::random(),
         };
-        self.execute(id, Command::StartPayment(pay)).await.unwrap();
+        self.execute(id, SalesCommand::StartPayment(pay).into()).await.unwrap();
         (id, reservation)
     }
 
-    async fn execute(&self, show: ShowId, command: Command) -> Result<CommandResult, LeaderError> {
-        let request = CommandRequest { command, by: None, key: None, trace: None, from: None };
-        self.region.app.engine.leaders.execute(show, request).await.map(|(_, answer)| answer)
+    async fn execute(&self, show: JournalId, command: Command) -> Result<CommandResult, LeaderError> {
+        let request = CommandRequest::new(command);
+        self.region.app.engine.leaders.dispatch(show, request).await.map(|(_, answer)| answer)
     }
 
-    async fn reserve(&self, show: ShowId, seat: &str) -> Result<ReservationId, LeaderError> {
+    async fn reserve(&self, show: JournalId, seat: &str) -> Result<ReservationId, LeaderError> {
         let id = ReservationId::new(show, clock::now(), rand::random());
         let selection = SeatSelection::Seats(vec![(seat.to_owned(), None)]);
         let (reference, customer) = ("R".to_owned(), Some(UserId::new()));
@@ -103,7 +103,7 @@ impl Stage {
             items: Vec::new(),
             or_for_guest: None,
         };
-        match self.execute(show, Command::Reserve(reserve)).await? {
+        match self.execute(show, ShowCommand::Reserve(reserve).into()).await? {
             CommandResult::Done { .. } => Ok(id),
             other => panic!("{other:?}"),
         }
@@ -124,7 +124,7 @@ impl Stage {
         self.region.app.pool.get().await.unwrap().query_one(select, &[]).await.unwrap().get(0)
     }
 
-    async fn rows_of(&self, table: &str, show: ShowId) -> i64 {
+    async fn rows_of(&self, table: &str, show: JournalId) -> i64 {
         self.count(&format!("SELECT count(*) FROM {table} WHERE show_id = '{}'", show.0)).await
     }
 
@@ -139,11 +139,22 @@ impl Stage {
     }
 }
 
+/// The files in a folder that hold this journal, newest last.
+fn files_with(folder: &Path, journal: JournalId) -> anyhow::Result<Vec<PathBuf>> {
+    let mut found = Vec::new();
+    for path in file::all(folder)? {
+        if read_file(&path, |_, _| Ok(()))?.journals.iter().any(|archived| archived.journal == journal) {
+            found.push(path);
+        }
+    }
+    Ok(found)
+}
+
 /// A show's lines in a file.
-fn lines_in(path: &Path, show: ShowId) -> (Archived, Vec<Line>) {
+fn lines_in(path: &Path, show: JournalId) -> (Archived, Vec<Line>) {
     let (mut head, mut lines) = (None, Vec::new());
     read_file(path, |archived, line| {
-        if archived.show == show {
+        if archived.journal == show {
             head = Some(archived.clone());
             lines.push(line.clone());
         }
@@ -158,7 +169,7 @@ async fn a_show_is_archived_while_it_is_led_and_restored_with_the_same_hashes() 
     let stage = Stage::start().await;
     let (show, reservation) = stage.show().await;
     stage.caught_up().await;
-    let journal = Journal::new(stage.region.app.pool.clone());
+    let journal = JournalStore::new(stage.region.app.pool.clone());
     let head = journal.head(show).await.unwrap().unwrap();
     let before: Vec<_> = journal.entries(show, 0, head.last.seq).await.unwrap().try_collect().await.unwrap();
 
@@ -232,11 +243,11 @@ async fn unsettled_and_corrupt_shows_are_skipped_and_reported() {
 
     let outcome = stage.archive(&stage.plan()).await;
     assert_eq!(outcome.archived, 1);
-    let why = |show: ShowId| outcome.left.iter().find(|left| left.show == show).unwrap().why.clone();
+    let why = |show: JournalId| outcome.left.iter().find(|left| left.journal == show).unwrap().why.clone();
     assert_eq!(why(held), format!("unsettled: {reservation} is held"));
     assert!(why(corrupt).starts_with("corrupt ("), "{}", why(corrupt));
     assert_eq!(outcome.left.len(), 3);
-    assert!(outcome.left.iter().any(|left| left.show == torn), "{:?}", outcome.left);
+    assert!(outcome.left.iter().any(|left| left.journal == torn), "{:?}", outcome.left);
     assert_eq!(stage.rows_of("show_journal", settled).await, 0);
     for show in [held, corrupt, torn] {
         assert!(stage.rows_of("show_journal", show).await > 0);
@@ -343,14 +354,14 @@ async fn a_year_is_dropped_only_when_all_of_it_is_archived() {
 
     let path = stage.archive(&stage.plan()).await.files.remove(0);
     let dropped = drop_year(&stage.store(), year, now).await.unwrap();
-    assert_eq!(dropped.shows, 1);
+    assert_eq!(dropped.journals, 1);
     assert!(!engine::journal::years::present(&stage.region.app.pool).await.unwrap().contains(&year));
     for table in ["show_head", "projected", "reservations", "payments"] {
         assert_eq!(stage.rows_of(table, show).await, 0, "{table}");
     }
     // Once it has left memory, the show is unknown until it is restored.
     stage.region.app.engine.leaders.stop_leading();
-    assert!(matches!(stage.region.app.engine.leaders.get(show).await.err(), Some(LeaderError::NoShow)));
+    assert!(matches!(stage.region.app.engine.leaders.get(show).await.err(), Some(LeaderError::NoJournal)));
     let (archived, lines) = lines_in(&path, show);
     restore(&stage.store(), &archived, &lines).await.unwrap();
     stage.caught_up().await;

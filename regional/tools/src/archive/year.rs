@@ -1,4 +1,4 @@
-//! Drops a year: first its partition of the journal, then the remaining rows of its shows, a few at a time.
+//! Drops a year: first its partition of the entries, then the remaining rows of its journals, a few at a time.
 
 use std::time::{Duration, Instant};
 
@@ -10,7 +10,7 @@ use serde::Serialize;
 
 use crate::verify::Store;
 
-/// The number of shows whose remaining rows one transaction removes.
+/// The number of journals whose remaining rows one transaction removes.
 const AT_ONCE: i64 = 200;
 
 #[derive(Clone, Debug, Serialize)]
@@ -18,20 +18,21 @@ pub struct Dropped {
     pub year: i16,
     /// How long the journal's table was locked.
     pub locked: Duration,
-    /// Shows whose tombstones and lists were removed.
-    pub shows: u64,
+    /// Journals whose tombstones and lists were removed.
+    #[serde(rename = "shows")]
+    pub journals: u64,
 }
 
-/// Drops a year that is over at `now`, if every show created in it is archived. A repeated call continues
+/// Drops a year that is over at `now`, if every journal created in it is archived. A repeated call continues
 /// after an interruption.
 pub async fn drop_year(store: &Store, year: i16, now: Timestamp) -> anyhow::Result<Dropped> {
     anyhow::ensure!(year < years::year_of(now), "{year} is not over");
     let locked = detach(store, year).await?;
-    let mut shows = 0;
+    let mut journals = 0;
     loop {
         match rest(store, year).await? {
-            0 => return Ok(Dropped { year, locked, shows }),
-            some => shows += some,
+            0 => return Ok(Dropped { year, locked, journals }),
+            some => journals += some,
         }
     }
 }
@@ -63,7 +64,7 @@ async fn detach(store: &Store, year: i16) -> anyhow::Result<Duration> {
     Ok(started.elapsed())
 }
 
-/// Removes the remaining rows of some shows of the year. Returns the number of these shows.
+/// Removes the remaining rows of some journals of the year. Returns the number of these journals.
 async fn rest(store: &Store, year: i16) -> anyhow::Result<u64> {
     let mut client = store.pool.get().await?;
     let transaction = client.transaction().await?;
@@ -72,7 +73,7 @@ async fn rest(store: &Store, year: i16) -> anyhow::Result<u64> {
                      AND (promised_epoch = $2 OR seq = 0) ORDER BY show_id LIMIT $3 FOR UPDATE";
     let archived = i64::try_from(Ballot::ARCHIVED.epoch)?;
     let rows = transaction.query(select, &[&i32::from(year), &archived, &AT_ONCE]).await?;
-    let shows: Vec<uuid::Uuid> = rows.iter().map(|row| row.get(0)).collect();
+    let journals: Vec<uuid::Uuid> = rows.iter().map(|row| row.get(0)).collect();
     for (table, column) in [
         ("tickets", "show_id"),
         ("refunds", "show_id"),
@@ -87,8 +88,8 @@ async fn rest(store: &Store, year: i16) -> anyhow::Result<u64> {
         ("snapshots", "show_id"),
         ("show_head", "show_id"),
     ] {
-        transaction.execute(&format!("DELETE FROM {table} WHERE {column} = ANY($1)"), &[&shows]).await?;
+        transaction.execute(&format!("DELETE FROM {table} WHERE {column} = ANY($1)"), &[&journals]).await?;
     }
     transaction.commit().await?;
-    Ok(shows.len() as u64)
+    Ok(journals.len() as u64)
 }

@@ -6,8 +6,8 @@
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
-use common::{CinemaId, PaymentId, ShowId};
-use engine::journal::{Journal, JournalError};
+use common::{CinemaId, JournalId, PaymentId};
+use engine::journal::JournalError;
 use futures::TryStreamExt;
 use ledger::Ledger;
 
@@ -18,7 +18,7 @@ use super::{Breach, Rule, Store};
 #[derive(Default)]
 pub(super) struct Days {
     /// The journals that name each day. The days of a cinema follow each other, because they share shows and the book.
-    named_by: BTreeMap<(CinemaId, ShowId), BTreeSet<ShowId>>,
+    named_by: BTreeMap<(CinemaId, JournalId), BTreeSet<JournalId>>,
 }
 
 impl Days {
@@ -38,13 +38,7 @@ impl Days {
             }
             reader.journals.clear();
             let Some((store, _)) = newest(stores, day).await? else { continue };
-            let breach = |detail| Breach {
-                region: store.region.clone(),
-                show: day,
-                seq: None,
-                rule: Rule::Basket,
-                detail,
-            };
+            let breach = |detail| store.breach(day, Rule::Basket, detail);
             breaches.extend(reader.errors(day, &named_by).await?.into_iter().map(breach));
         }
         Ok((breaches, reader.debits))
@@ -54,12 +48,16 @@ impl Days {
 struct Reader<'a> {
     stores: &'a [Store],
     /// Those of the day before. They can be out of date.
-    journals: BTreeMap<ShowId, Ledger>,
+    journals: BTreeMap<JournalId, Ledger>,
     debits: BTreeSet<PaymentId>,
 }
 
 impl Reader<'_> {
-    async fn errors(&mut self, day: ShowId, named_by: &BTreeSet<ShowId>) -> anyhow::Result<Vec<String>> {
+    async fn errors(
+        &mut self,
+        day: JournalId,
+        named_by: &BTreeSet<JournalId>,
+    ) -> anyhow::Result<Vec<String>> {
         let Some(before) = read(self.stores, day).await? else { return Ok(Vec::new()) };
         self.debits.extend(before.debits_of_baskets());
         let mut others = &before.journals_of_baskets() | named_by;
@@ -81,10 +79,10 @@ impl Reader<'_> {
 }
 
 /// `None` if the journal is archived, stored in other regions, or corrupt. Its own errors are reported already.
-async fn read(stores: &[Store], id: ShowId) -> anyhow::Result<Option<Ledger>> {
+async fn read(stores: &[Store], id: JournalId) -> anyhow::Result<Option<Ledger>> {
     let Some((store, seq)) = newest(stores, id).await? else { return Ok(None) };
-    let (journal, mut ledger) = (Journal::new(store.pool.clone()), Ledger::default());
-    let mut entries = std::pin::pin!(journal.entries(id, 0, u64::try_from(seq).unwrap_or(0)).await?);
+    let (journal, mut ledger) = (store.journals(), Ledger::default());
+    let mut entries = std::pin::pin!(journal.entries(id, 0, seq).await?);
     loop {
         match entries.try_next().await {
             Ok(Some(entry)) => ledger.entry(&entry.groups),

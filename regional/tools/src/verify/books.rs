@@ -5,10 +5,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use common::{PaymentId, RefundId, ShowBound, ShowId};
-use domain::book::{Book, Debit};
-use domain::{Claim, ReservationStatus};
-use engine::journal::{Journal, JournalError};
+use anyhow::Context;
+use common::{BookId, JournalBound, JournalId, PaymentId, RefundId};
+use domain::gift_book::{BookEvent, Debit, GiftBook};
+use domain::{Aggregate, Claim, Event, ReservationStatus};
+use engine::journal::JournalError;
 use jiff::{SignedDuration, Timestamp};
 
 use super::journal::{self, Checked};
@@ -20,7 +21,7 @@ const YOUNG: SignedDuration = SignedDuration::from_mins(1);
 pub(super) struct Books {
     started_at: Timestamp,
     /// By book. Replicas of a show repeat its claims.
-    claims: BTreeMap<ShowId, Vec<Claim>>,
+    claims: BTreeMap<BookId, Vec<Claim>>,
 }
 
 impl Books {
@@ -43,11 +44,10 @@ impl Books {
         let mut breaches = Vec::new();
         for (id, claims) in self.claims {
             // Other regions than these may store the book. A journal that does not fold is reported already.
-            let Some((store, seq)) = newest(stores, id).await? else { continue };
-            let book = match Journal::new(store.pool.clone()).fold(id, u64::try_from(seq).unwrap_or(0)).await
-            {
+            let Some((store, seq)) = newest(stores, id.into()).await? else { continue };
+            let book = match store.journals().load::<GiftBook>(id, seq).await {
                 Err(JournalError::Corrupt { .. }) => continue,
-                state => state?.and_then(|state| state.book).unwrap_or_default(),
+                book => book?.map_or_else(|| unopened(id), Ok)?,
             };
             let wrong = claims.iter().filter(|claim| !claim.holds(&book));
             let mut details: BTreeSet<String> =
@@ -59,35 +59,35 @@ impl Books {
             let known: BTreeSet<_> = known.collect();
             for (payment, debit) in &book.debits {
                 // The day of a basket that was undone can be archived before its show.
-                let undone = book.refunds.get(&RefundId::within(payment.show(), payment.own()));
+                let undone = book.refunds.get(&RefundId::within(payment.journal(), payment.own()));
                 if matches!(debit, Debit::Taken { amount, .. } if undone != Some(amount))
                     && !of_baskets.contains(payment)
                     && !known.contains(payment)
                     && payment.created_at() < self.started_at - YOUNG
-                    && newest(stores, payment.show()).await?.is_some()
+                    && newest(stores, payment.journal()).await?.is_some()
                 {
                     details
                         .insert(format!("{payment} is taken from a card, but its show does not contain it"));
                 }
             }
             details.extend(unpaid_cards(stores, &book, &claims, self.started_at - YOUNG).await?);
-            let breach = |detail| Breach {
-                region: store.region.clone(),
-                show: id,
-                seq: None,
-                rule: Rule::Payment,
-                detail,
-            };
+            let breach = |detail| store.breach(id.into(), Rule::Payment, detail);
             breaches.extend(details.into_iter().map(breach));
         }
         Ok(breaches)
     }
 }
 
+/// Stands for a journal without its first event. No claim depends on the home region or the currency.
+fn unopened(id: BookId) -> anyhow::Result<GiftBook> {
+    let opened = BookEvent::Opened { cinema: id.cinema(), home: "none".parse()?, currency: "EUR".parse()? };
+    GiftBook::open(&Event::Book(Box::new(opened)), Timestamp::UNIX_EPOCH).context("the event opens no book")
+}
+
 /// The cards that were issued for online orders before this time, although their days have no payment.
 async fn unpaid_cards(
     stores: &[Store],
-    book: &Book,
+    book: &GiftBook,
     claims: &[Claim],
     before: Timestamp,
 ) -> anyhow::Result<Vec<String>> {
@@ -100,7 +100,7 @@ async fn unpaid_cards(
     let (paid, mut unpaid) = (BTreeSet::from_iter(paid), Vec::new());
     for card in book.codes.values().filter(|card| card.issued_at < before && !paid.contains(&card.id)) {
         if let Some(order) = card.order
-            && newest(stores, order.show()).await?.is_some()
+            && newest(stores, order.journal()).await?.is_some()
         {
             unpaid.push(format!("{} is issued, but {order} has not paid for it", card.id));
         }
@@ -109,12 +109,12 @@ async fn unpaid_cards(
 }
 
 /// The store whose copy of a journal a new leader would continue, and its last entry. Archived copies do not count.
-pub(super) async fn newest(stores: &[Store], id: ShowId) -> anyhow::Result<Option<(&Store, i64)>> {
+pub(super) async fn newest(stores: &[Store], id: JournalId) -> anyhow::Result<Option<(&Store, u64)>> {
     let mut heads = Vec::new();
     for store in stores {
         let head = journal::head(&store.client().await?, id).await?;
         heads.extend(head.filter(|head| !head.is_archived()).map(|head| (store, head)));
     }
     let newest = heads.into_iter().max_by_key(|(_, head)| (journal::place(head.accepted), head.seq));
-    Ok(newest.map(|(store, head)| (store, head.seq)))
+    Ok(newest.map(|(store, head)| (store, u64::try_from(head.seq).unwrap_or(0))))
 }

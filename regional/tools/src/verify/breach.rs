@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use common::ShowId;
+use common::JournalId;
 use ledger::Fault;
 use serde::Serialize;
 
@@ -26,9 +26,9 @@ pub enum Rule {
     Ballot,
     /// The events do not fold to a state, or two ways of folding them disagree.
     Fold,
-    /// Entries or read models of a show that has no head.
+    /// Entries or read models of a journal that has no head.
     Orphan,
-    /// An archived show still has entries or a committed mark.
+    /// An archived journal still has entries or a committed mark.
     Archived,
     /// A seat has two holders, or one that it should not have.
     SeatTwice,
@@ -99,27 +99,28 @@ impl fmt::Display for Rule {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Breach {
     pub region: String,
-    pub show: ShowId,
+    #[serde(rename = "show")]
+    pub journal: JournalId,
     /// The defective entry, if it is a single one.
     pub seq: Option<i64>,
     pub rule: Rule,
     pub detail: String,
 }
 
-/// Collects the defects of one show in one store.
+/// Collects the defects of one journal in one store.
 pub(super) struct BreachCollector {
     region: String,
-    show: ShowId,
+    journal: JournalId,
     pub breaches: Vec<Breach>,
 }
 
 impl BreachCollector {
-    pub fn new(region: &str, show: ShowId) -> Self {
-        Self { region: region.to_owned(), show, breaches: Vec::new() }
+    pub fn new(region: &str, journal: JournalId) -> Self {
+        Self { region: region.to_owned(), journal, breaches: Vec::new() }
     }
 
     pub fn add(&mut self, seq: impl Into<Option<i64>>, rule: Rule, detail: impl Into<String>) {
-        let (region, show) = (self.region.clone(), self.show);
-        self.breaches.push(Breach { region, show, seq: seq.into(), rule, detail: detail.into() });
+        let (region, journal) = (self.region.clone(), self.journal);
+        self.breaches.push(Breach { region, journal, seq: seq.into(), rule, detail: detail.into() });
     }
 }

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use domain::exchange::TransferClaim;
-use engine::journal::{Journal, JournalError};
+use engine::journal::JournalError;
 
 use super::books::newest;
 use super::{Breach, Rule, Store};
@@ -23,19 +23,14 @@ pub(super) async fn compare(
     for (show, claims) in by_show {
         // The show may be archived, or stored in other regions. A journal that does not fold is reported already.
         let Some((store, seq)) = newest(stores, show).await? else { continue };
-        let old = match Journal::new(store.pool.clone()).fold(show, u64::try_from(seq).unwrap_or(0)).await {
+        let old = match store.journals().fold(show, seq).await {
             Err(JournalError::Corrupt { .. }) => continue,
             state => state?,
         };
-        for claim in claims.into_iter().filter(|claim| !old.as_ref().is_some_and(|old| claim.holds(old))) {
+        let old = old.as_ref().and_then(domain::JournalState::sales);
+        for claim in claims.into_iter().filter(|claim| !old.is_some_and(|old| claim.holds(old))) {
             let detail = format!("the show contradicts {claim:?}");
-            breaches.push(Breach {
-                region: store.region.clone(),
-                show,
-                seq: None,
-                rule: Rule::Payment,
-                detail,
-            });
+            breaches.push(store.breach(show, Rule::Payment, detail));
         }
     }
     Ok(breaches)

@@ -4,7 +4,7 @@
 
 use std::time::{Duration, Instant};
 
-use common::ShowId;
+use common::JournalId;
 use regional::testing::TestRegion;
 use tokio_util::sync::CancellationToken;
 
@@ -14,22 +14,22 @@ use engine::testing::journals::{settled_journal, write};
 /// Enough for a sweep or two.
 const PATIENCE: Duration = Duration::from_secs(30);
 
-async fn number(region: &TestRegion, select: &str, show: ShowId) -> i64 {
+async fn number(region: &TestRegion, select: &str, show: JournalId) -> i64 {
     let client = region.app.pool.get().await.unwrap();
     client.query_opt(select, &[&show.0]).await.unwrap().map_or(0, |row| row.get(0))
 }
 
-async fn projected(region: &TestRegion, show: ShowId) -> i64 {
+async fn projected(region: &TestRegion, show: JournalId) -> i64 {
     number(region, "SELECT seq FROM projected WHERE show_id = $1", show).await
 }
 
-async fn commit(region: &TestRegion, show: ShowId, committed: i64) {
+async fn commit(region: &TestRegion, show: JournalId, committed: i64) {
     let client = region.app.pool.get().await.unwrap();
     let update = "UPDATE show_head SET committed = $2 WHERE show_id = $1";
     assert_eq!(client.execute(update, &[&show.0, &committed]).await.unwrap(), 1);
 }
 
-async fn wait_for_position(region: &TestRegion, show: ShowId, seq: i64) {
+async fn wait_for_position(region: &TestRegion, show: JournalId, seq: i64) {
     let deadline = Instant::now() + PATIENCE;
     while projected(region, show).await != seq {
         assert!(Instant::now() < deadline, "the read models are not at {seq}");

@@ -1,4 +1,4 @@
-//! Checks one show in one store: its head, its entries in order, and its read models. Everything is read in
+//! Checks one journal in one store: its head, its entries in order, and its read models. Everything is read in
 //! one snapshot, so that a leader that continues meanwhile causes no breach.
 //!
 //! Nothing here trusts the store: numbers are taken as they are, and an entry that cannot be read is reported
@@ -6,10 +6,11 @@
 
 use std::collections::BTreeMap;
 
-use common::{CinemaId, ShowId};
+use common::{BookId, CinemaId, JournalId, RecordsId};
 use domain::Claim;
 use domain::exchange::TransferClaim;
-use domain::{CommandRecord, Event, JournalState, SNAPSHOT_FORMAT, Show};
+use domain::legacy::day_as_show;
+use domain::{Aggregate, CommandRecord, Event, JournalState, SNAPSHOT_FORMAT};
 use engine::journal::chain;
 use engine::journal::snapshots::checksum;
 use futures::TryStreamExt;
@@ -64,9 +65,9 @@ pub(super) fn place(ballot: Triple) -> Triple {
     (ballot.0, ballot.2, ballot.1)
 }
 
-/// The result of checking one show.
+/// The result of checking one journal.
 pub(super) struct Checked {
-    pub id: ShowId,
+    pub id: JournalId,
     pub entries: u64,
     pub archived: bool,
     /// The read models had not caught up, so they were not compared.
@@ -77,26 +78,26 @@ pub(super) struct Checked {
     /// The hash of the committed entry `mark`.
     pub hash_at: Option<Vec<u8>>,
     /// The books that the journal is or uses, and what the journal states about each.
-    pub claims: BTreeMap<ShowId, Vec<Claim>>,
+    pub claims: BTreeMap<BookId, Vec<Claim>>,
     pub transfers: Vec<TransferClaim>,
     /// The business days of the baskets that the journal names.
-    pub days: Vec<(CinemaId, ShowId)>,
+    pub days: Vec<(CinemaId, JournalId)>,
 }
 
-/// Reads the head alone. None if the store has no head of the show.
+/// Reads the head alone. None if the store has no head of the journal.
 pub(super) async fn head(
     client: &deadpool_postgres::Client,
-    show: ShowId,
+    journal: JournalId,
 ) -> Result<Option<RawHead>, tokio_postgres::Error> {
     let select = "SELECT * FROM show_head WHERE show_id = $1";
-    Ok(client.query_opt(select, &[&show.0]).await?.as_ref().map(RawHead::of))
+    Ok(client.query_opt(select, &[&journal.0]).await?.as_ref().map(RawHead::of))
 }
 
-/// Checks one show. `mark` is the entry whose hash is needed for the comparison with other regions.
+/// Checks one journal. `mark` is the entry whose hash is needed for the comparison with other regions.
 pub(super) async fn check(
     client: &mut deadpool_postgres::Client,
     region: &str,
-    show: ShowId,
+    journal: JournalId,
     mark: Option<i64>,
 ) -> Result<Option<Checked>, tokio_postgres::Error> {
     let snapshot = client
@@ -108,36 +109,33 @@ pub(super) async fn check(
     // The statement that reads a long journal lasts until its last entry is checked, longer than requests are allowed to.
     snapshot.batch_execute("SET LOCAL statement_timeout = 0").await?;
     let select = "SELECT * FROM show_head WHERE show_id = $1";
-    // The show was removed after it was listed, because its year was dropped.
-    let Some(row) = snapshot.query_opt(select, &[&show.0]).await? else { return Ok(None) };
+    // The journal was removed after it was listed, because its year was dropped.
+    let Some(row) = snapshot.query_opt(select, &[&journal.0]).await? else { return Ok(None) };
     let head = RawHead::of(&row);
-    let projected = models::projected(&snapshot, show).await?;
-    let mut reading = Reading::new(region, show, &head, projected, mark);
+    let projected = models::projected(&snapshot, journal).await?;
+    let mut reading = Reading::new(region, journal, &head, projected, mark);
     // No process uses a snapshot of another format, or of entries that were replaced.
     let select = "SELECT seq, sha256(s.state) FROM snapshots s JOIN show_journal USING (show_id, seq, hash)
                    WHERE show_id = $1 AND s.format = $2";
     let stored =
-        snapshot.query_opt(&snapshot.prepare_cached(select).await?, &[&show.0, &SNAPSHOT_FORMAT]).await?;
+        snapshot.query_opt(&snapshot.prepare_cached(select).await?, &[&journal.0, &SNAPSHOT_FORMAT]).await?;
     reading.stored_state = stored.map(|row| (row.get(0), row.get(1)));
     let select = "SELECT seq, epoch, session, attempt, at, format, hash, events FROM show_journal
                    WHERE show_id = $1 ORDER BY seq";
     let statement = snapshot.prepare_cached(select).await?;
-    let mut rows = std::pin::pin!(snapshot.query_raw(&statement, [&show.0]).await?);
+    let mut rows = std::pin::pin!(snapshot.query_raw(&statement, [&journal.0]).await?);
     while let Some(row) = rows.try_next().await? {
         reading.entry(&row);
     }
-    let mut checked = reading.finish(&snapshot).await?;
+    let checked = reading.finish(&snapshot).await?;
     snapshot.rollback().await?;
-    if head.is_archived() {
-        checked.behind = false;
-    }
     Ok(Some(checked))
 }
 
 struct Reading<'a> {
     region: &'a str,
     head: &'a RawHead,
-    show: ShowId,
+    journal: JournalId,
     /// The last entry that the read models include.
     projected: i64,
     mark: Option<i64>,
@@ -152,6 +150,12 @@ struct Reading<'a> {
     ahead: Option<(i64, Vec<u8>)>,
 }
 
+/// What the read models of a journal are compared with.
+enum Models {
+    Tables(models::Tables),
+    Records(RecordsId),
+}
+
 struct Last {
     seq: i64,
     ballot: Triple,
@@ -164,21 +168,27 @@ struct Fold {
     state: Option<JournalState>,
     ledger: Ledger,
     /// The state that the read models should have, if the journal has later entries.
-    projected: Option<Show>,
+    projected: Option<JournalState>,
     /// The records that the read models should have.
     latest: Latest,
 }
 
 impl<'a> Reading<'a> {
-    fn new(region: &'a str, show: ShowId, head: &'a RawHead, projected: i64, mark: Option<i64>) -> Self {
+    fn new(
+        region: &'a str,
+        journal: JournalId,
+        head: &'a RawHead,
+        projected: i64,
+        mark: Option<i64>,
+    ) -> Self {
         Self {
             region,
             head,
-            show,
+            journal,
             projected,
             mark,
             stored_state: None,
-            findings: BreachCollector::new(region, show),
+            findings: BreachCollector::new(region, journal),
             entries: 0,
             last: None,
             fold: Some(Fold::default()),
@@ -205,7 +215,7 @@ impl<'a> Reading<'a> {
             [Ok(seq_no), Ok(epoch), Ok(session), Ok(attempt)] if whole => {
                 let before = self.last.as_ref().map_or(&[][..], |last| &last.hash);
                 let ballot = Ballot { epoch, session, attempt };
-                if chain(before, self.show, seq_no, ballot, format, events) != hash {
+                if chain(before, self.journal, seq_no, ballot, format, events) != hash {
                     self.findings.add(seq, Rule::Chain, "the hash does not match");
                 }
             }
@@ -267,7 +277,7 @@ impl<'a> Reading<'a> {
         match JournalState::fold(fold.state.take(), number, groups) {
             Ok(state) => {
                 if seq == self.projected && seq < self.head.seq {
-                    fold.projected = state.as_ref().and_then(JournalState::as_show).cloned();
+                    fold.projected.clone_from(&state);
                 }
                 if let Some((_, stored)) = self.stored_state.take_if(|(at, _)| *at == seq)
                     && state.as_ref().is_none_or(|state| checksum(&state.to_snapshot()) != stored)
@@ -292,47 +302,51 @@ impl<'a> Reading<'a> {
         let archived = self.head.is_archived();
         let mut behind = false;
         let (mut claims, mut transfers, mut days) = (BTreeMap::new(), Vec::new(), Vec::new());
-        let fold = self.fold.take().filter(|_| !archived);
-        if let Some(id) = fold.as_ref().and_then(|fold| fold.state.as_ref()).map(JournalState::id)
-            && id != self.show
+        if let Some(Fold { state: Some(state), ledger, projected, latest }) =
+            self.fold.take().filter(|_| !archived)
         {
-            self.findings.add(1, Rule::Fold, format!("the entries are those of {id}"));
-        }
-        if let Some(Fold { state: Some(JournalState::Records(state)), ledger, latest, .. }) = fold {
-            for (fault, detail) in ledger.finish_records(&state) {
-                self.findings.add(self.head.seq, fault.into(), detail);
+            if state.id() != self.journal {
+                self.findings.add(1, Rule::Fold, format!("the entries are those of {}", state.id()));
             }
-            behind = self.projected < self.head.committed || models::is_outdated(snapshot, self.show).await?;
-            if self.projected > self.head.seq {
-                self.report_models_beyond_the_end();
-            } else if !behind && self.projected > 0 {
-                latest
-                    .compare(snapshot, (self.region, self.show), self.projected, &mut self.findings)
-                    .await?;
-            }
-        } else if let Some(Fold { state: Some(JournalState::Show(state)), ledger, projected, .. }) = fold {
             for (fault, detail) in ledger.finish(&state) {
                 self.findings.add(self.head.seq, fault.into(), detail);
             }
-            let facts = &state.plan.facts;
-            transfers = TransferClaim::all_of(&state);
-            days.extend(ledger.days().into_iter().map(|day| (facts.cinema, day)));
+            transfers.extend(state.sales().into_iter().flat_map(TransferClaim::all_of));
             claims = Claim::by_book(&state);
-            if state.book.is_some() {
-                claims.entry(facts.cinema.book()).or_default();
+            if let Some(cinema) = state.cinema() {
+                days.extend(ledger.days().into_iter().map(|day| (cinema, day)));
             }
-            let state = if self.projected == self.head.seq { Some(*state) } else { projected };
+            let compared = if self.projected == self.head.seq { Some(&state) } else { projected.as_ref() };
             behind = self.projected < self.head.committed
-                || (state.is_some() && models::is_outdated(snapshot, self.show).await?);
-            if let Some(state) = state.filter(|_| !behind) {
-                models::compare(snapshot, self.projected, &state, &mut self.findings).await?;
-            } else if !behind && self.projected > 0 {
-                self.report_models_beyond_the_end();
+                || (compared.is_some() && models::is_outdated(snapshot, self.journal).await?);
+            let state = compared.unwrap_or(&state);
+            let models = match state {
+                JournalState::Show(show) => Models::Tables(models::expected(state, Some(show), Some(show))),
+                JournalState::Day(day) => {
+                    Models::Tables(models::expected(state, None, Some(&day_as_show(day))))
+                }
+                JournalState::Book(book) => {
+                    claims.entry(book.id()).or_default();
+                    Models::Tables(models::expected(state, None, None))
+                }
+                JournalState::Records(records) => Models::Records(records.id),
+            };
+            let (seq, findings) = (self.projected, &mut self.findings);
+            match models {
+                _ if behind || seq <= 0 => {}
+                _ if compared.is_none() => {
+                    let why = format!("the read models stand at {seq}, the journal ends before");
+                    findings.add(seq, Rule::ReadModel, why);
+                }
+                Models::Records(id) => latest.compare(snapshot, (self.region, id), seq, findings).await?,
+                Models::Tables(tables) => {
+                    models::compare(snapshot, self.journal, seq, tables, findings).await?
+                }
             }
         }
-        let Self { show, findings, entries, ahead, hash_at, .. } = self;
+        let Self { journal, findings, entries, ahead, hash_at, .. } = self;
         Ok(Checked {
-            id: show,
+            id: journal,
             entries,
             archived,
             behind,
@@ -343,11 +357,6 @@ impl<'a> Reading<'a> {
             transfers,
             days,
         })
-    }
-
-    fn report_models_beyond_the_end(&mut self) {
-        let why = format!("the read models stand at {}, the journal ends before", self.projected);
-        self.findings.add(self.projected, Rule::ReadModel, why);
     }
 
     fn head_fits(&mut self) {

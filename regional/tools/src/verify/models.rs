@@ -1,12 +1,12 @@
-//! S6: the read models equal the fold of the committed journal. Each table's rows of a show are compared with
+//! S6: the read models equal the fold of the committed journal. Each table's rows of a journal are compared with
 //! the state, column by column, so that superfluous and missing rows are found too.
 
 use std::collections::BTreeMap;
 
-use common::{PaymentId, ReservationId, ShowId, TicketId};
+use common::{JournalId, PaymentId, ReservationId, TicketId};
 use domain::{
-    Breakdown, Line, Moment, Receipt, RefundTier, Reservation, ReservationStatus, SeatType, Show,
-    TicketStatus, Waiver, WithId,
+    Aggregate, Breakdown, JournalState, Line, Moment, Receipt, RefundTier, Reservation, ReservationStatus,
+    Sales, SeatType, Show, TicketStatus, Waiver, WithId,
 };
 use jiff::Timestamp;
 use serde::Serialize;
@@ -18,55 +18,79 @@ use super::breach::{BreachCollector, Rule};
 /// The last entry that the read models include; 0 if there are none.
 pub(super) async fn projected(
     snapshot: &Transaction<'_>,
-    show: ShowId,
+    journal: JournalId,
 ) -> Result<i64, tokio_postgres::Error> {
     let select = "SELECT seq FROM projected WHERE show_id = $1";
-    Ok(snapshot.query_opt(select, &[&show.0]).await?.map_or(0, |row| row.get(0)))
+    Ok(snapshot.query_opt(select, &[&journal.0]).await?.map_or(0, |row| row.get(0)))
 }
 
-/// Whether an earlier release wrote the show's rows, which the service has yet to rebuild. A schema that was not migrated
+/// Whether an earlier release wrote the journal's rows, which the service has yet to rebuild. A schema that was not migrated
 /// has no revisions.
 pub(super) async fn is_outdated(
     snapshot: &Transaction<'_>,
-    show: ShowId,
+    journal: JournalId,
 ) -> Result<bool, tokio_postgres::Error> {
     let select = "SELECT FROM projected p WHERE show_id = $1 AND (to_jsonb(p)->>'revision')::smallint < $2";
-    Ok(snapshot.query_opt(select, &[&show.0, &common::version::READ_MODELS]).await?.is_some())
+    Ok(snapshot.query_opt(select, &[&journal.0, &common::version::READ_MODELS]).await?.is_some())
 }
 
-/// Compares the read models with `state`, the fold up to `seq`, their last entry.
+/// Compares the read models with the `tables` of the fold up to `seq`, their last entry.
 pub(super) async fn compare(
     snapshot: &Transaction<'_>,
+    journal: JournalId,
     seq: i64,
-    state: &Show,
+    tables: Tables,
     findings: &mut BreachCollector,
 ) -> Result<(), tokio_postgres::Error> {
-    let show = state.plan.facts.show;
-    for (table, expected) in expected(state) {
-        let found = rows(snapshot, table, show).await?;
+    for (table, expected) in tables {
+        let found = rows(snapshot, table, journal).await?;
         differences(table, &expected, &found, seq, findings);
     }
     Ok(())
 }
 
 type Table = BTreeMap<String, Map<String, Value>>;
+pub(super) type Tables = Vec<(&'static str, Table)>;
 
-/// The rows that the state requires, by table and id.
-fn expected(state: &Show) -> [(&'static str, Table); 9] {
+/// The rows that the state requires, by table and id. `show` has its seats, and `listed` its row in `shows`.
+pub(super) fn expected(state: &JournalState, show: Option<&Show>, listed: Option<&Show>) -> Tables {
+    let id = state.id().0.to_string();
+    let [free, held, sold, blocked] = show.map(Show::counts).unwrap_or_default();
+    let projected = row(json!({ "free": free, "held": held, "sold": sold, "blocked": blocked }));
+    let [reservations, payments, refunds] =
+        state.sales().map(|sales| orders(sales, show)).unwrap_or_default();
+    vec![
+        ("projected", [(id.clone(), projected)].into()),
+        ("shows", listed.map(|show| (id, listing(show))).into_iter().collect()),
+        ("reservations", reservations),
+        ("payments", payments),
+        ("refunds", refunds),
+        ("tickets", show.map(tickets).unwrap_or_default()),
+        ("movements", movements(state)),
+        ("used_cancellations", show.map(used_cancellations).unwrap_or_default()),
+        ("waiting_entries", show.map(waiting_entries).unwrap_or_default()),
+    ]
+}
+
+fn listing(state: &Show) -> Map<String, Value> {
     let facts = &state.plan.facts;
-    let show = row(json!({
+    row(json!({
         "cinema_id": facts.cinema.0, "hall_id": facts.hall.0, "movie_id": facts.movie.0,
         "starts_at": state.starts_at, "on_sale_at": state.on_sale_at, "status": state.status,
         "ends_at": facts.ends_at(state.starts_at), "currency": facts.currency,
         "visibility": facts.details.visibility, "cleaning_min": facts.details.cleaning_min,
-    }));
+    }))
+}
+
+/// Reservations, payments and refunds.
+fn orders(state: &Sales, show: Option<&Show>) -> [Table; 3] {
     let reservations = state.reservations.values().map(|r| {
         let row = row(json!({
             "customer": r.customer.map(|customer| customer.0), "seller": r.seller().map(|seller| seller.0),
             "contact": r.contact, "details": r.details, "updated_at": r.updated_at.time(),
             "reference": r.reference, "status": r.status,
             "created_at": r.created_at.time(), "expires_at": r.expires_at.time(),
-            "rest": rest(state, &r), "receipts": receipts(state, &r),
+            "rest": rest(state, show, &r), "receipts": receipts(state, &r),
         }));
         (bytes(r.id.own()), row)
     });
@@ -90,7 +114,11 @@ fn expected(state: &Show) -> [(&'static str, Table); 9] {
         }));
         (bytes(r.id.own()), row)
     });
-    let tickets = state.reservations.values().flat_map(|r| {
+    [reservations.collect(), payments.collect(), refunds.collect()]
+}
+
+fn tickets(state: &Show) -> Table {
+    let tickets = state.sales.reservations.values().flat_map(|r| {
         r.tickets().map(move |t| {
             let row = row(json!({
                 "reservation": bytes(r.id.own()), "seat": state.plan.place(t.seat).name, "status": t.status,
@@ -98,26 +126,15 @@ fn expected(state: &Show) -> [(&'static str, Table); 9] {
             (bytes(t.id.own()), row)
         })
     });
-    let [free, held, sold, blocked] = state.counts();
-    let projected = row(json!({ "free": free, "held": held, "sold": sold, "blocked": blocked }));
-    [
-        ("projected", [(facts.show.0.to_string(), projected)].into()),
-        ("shows", state.book.is_none().then(|| (facts.show.0.to_string(), show)).into_iter().collect()),
-        ("reservations", reservations.collect()),
-        ("payments", payments.collect()),
-        ("refunds", refunds.collect()),
-        ("tickets", tickets.collect()),
-        ("movements", movements(state)),
-        ("used_cancellations", used_cancellations(state)),
-        ("waiting_entries", waiting_entries(state)),
-    ]
+    tickets.collect()
 }
 
-fn movements(state: &Show) -> Table {
-    let facts = &state.plan.facts;
-    let money = state.movements(0).map(|m| {
+fn movements(state: &JournalState) -> Table {
+    let cinema = state.cinema().map(|cinema| cinema.0);
+    let currency = state.sales().map(|sales| sales.heading.currency);
+    let money = state.movements(0).into_iter().map(|m| {
         let row = row(json!({
-            "cinema_id": facts.cinema.0, "at": m.at, "kind": m.kind, "channel": m.channel,
+            "cinema_id": cinema, "at": m.at, "kind": m.kind, "channel": m.channel,
             "amount": m.amount.amount, "currency": m.amount.currency, "method": m.method, "paid_with": m.paid_with,
             "payment": m.payment.map(|id| bytes(id.own())), "reference": m.reference,
             "cashier": m.cashier.map(|cashier| cashier.0), "rounding": m.rounding, "quantity": null,
@@ -125,10 +142,10 @@ fn movements(state: &Show) -> Table {
         }));
         (format!("{}/0", m.number), row)
     });
-    let lines = state.line_movements(0).map(|l| {
+    let lines = state.sales().into_iter().flat_map(|sales| sales.line_movements(0)).map(|l| {
         let row = row(json!({
-            "cinema_id": facts.cinema.0, "at": l.at, "kind": l.kind, "channel": l.channel,
-            "amount": l.gross, "currency": facts.currency, "code": l.code, "tax_name": l.tax_name,
+            "cinema_id": cinema, "at": l.at, "kind": l.kind, "channel": l.channel,
+            "amount": l.gross, "currency": currency, "code": l.code, "tax_name": l.tax_name,
             "tax_ppm": l.tax_ppm, "quantity": l.quantity, "tax": l.tax, "taxable": l.taxable,
             "paid_with": null, "cashier": null,
         }));
@@ -150,7 +167,7 @@ fn waiting_entries(state: &Show) -> Table {
 
 fn used_cancellations(state: &Show) -> Table {
     let (facts, mut table) = (&state.plan.facts, Table::new());
-    for r in state.reservations.values() {
+    for r in state.sales.reservations.values() {
         for (number, used) in state.used_cancellations(&r).into_iter().enumerate() {
             let seats: Vec<&str> = used.seats.iter().map(|seat| state.plan.place(*seat).name).collect();
             let row = row(json!({
@@ -165,9 +182,9 @@ fn used_cancellations(state: &Show) -> Table {
 }
 
 /// The lines of a reservation's receipts, as the projection stores them.
-fn receipts(show: &Show, reservation: &Reservation) -> Option<String> {
+fn receipts(sales: &Sales, reservation: &Reservation) -> Option<String> {
     let mut rows = Vec::new();
-    for Receipt { number, kind, at, breakdown, .. } in show.receipts_of(reservation) {
+    for Receipt { number, kind, at, breakdown, .. } in sales.receipts_of(reservation) {
         for l in breakdown.lines {
             rows.push((number, kind, at, l.kind, l.code, l.tax_ppm, l.quantity, l.discount, l.gross, l.tax));
         }
@@ -212,30 +229,30 @@ struct Rest<'a> {
     i: Option<Vec<(TicketId, &'a str)>>,
 }
 
-fn rest(show: &Show, reservation: &WithId<'_, Reservation>) -> String {
-    let name = |seat: u32| show.plan.place(seat).name;
+fn rest(sales: &Sales, show: Option<&Show>, reservation: &WithId<'_, Reservation>) -> String {
+    let place = |seat: u32| show.map(|show| show.plan.place(seat));
     let lines = if reservation.seats.is_empty() { &reservation.given_up } else { &reservation.seats };
     let seat = |line: &Line| {
-        (name(line.seat), show.plan.place(line.seat).kind, show.category(line.category), line.amount)
+        place(line.seat).map(|place| (place.name, place.kind, sales.category(line.category), line.amount))
     };
     let has_discount = reservation.seats.iter().chain(&reservation.given_up).any(|line| line.discount != 0);
-    let (is_held, due) = (reservation.status == ReservationStatus::Reserved, show.due_minor(reservation));
+    let (is_held, due) = (reservation.status == ReservationStatus::Reserved, sales.due_minor(reservation));
     let rest = Rest {
-        s: lines.iter().map(seat).collect(),
-        p: show.payments_of(reservation).map(|payment| payment.id).collect(),
-        t: reservation.tickets().map(|t| (t.id, name(t.seat), t.status)).collect(),
+        s: lines.iter().filter_map(seat).collect(),
+        p: sales.payments_of(reservation).map(|payment| payment.id).collect(),
+        t: reservation.tickets().filter_map(|t| Some((t.id, place(t.seat)?.name, t.status))).collect(),
         w: &reservation.waivers,
         i: reservation.is_imported().then(|| {
-            reservation.tickets().filter_map(|t| Some((t.id, show.barcode_of(&t)?.as_str()))).collect()
+            reservation.tickets().filter_map(|t| Some((t.id, show?.barcode_of(&t)?.as_str()))).collect()
         }),
         o: reservation.tickets().filter(|t| t.is_outside()).map(|t| t.id).collect(),
-        b: (reservation.order.is_some() || has_discount).then(|| show.breakdown(reservation)),
+        b: (reservation.order.is_some() || has_discount).then(|| sales.breakdown(reservation)),
         tiers: reservation.terms().and_then(|terms| terms.refund_tiers.as_deref()),
         h: reservation.order.as_ref().and_then(|order| order.handed_out_at),
         due: (is_held && due != reservation.total_minor()).then_some(due),
         kept: reservation.pays_at_counter,
-        from: show.trade_in(reservation).map(|old| old.reservation),
-        to: show.successor(reservation),
+        from: sales.trade_in(reservation).map(|old| old.reservation),
+        to: sales.successor(reservation),
     };
     serde_json::to_string(&rest).expect("plain data")
 }
@@ -256,7 +273,11 @@ fn row(value: Value) -> Map<String, Value> {
 const OF_VIEW: &str = "|| jsonb_build_object('visibility', coalesce(view->>'visibility', 'public'),
                                             'cleaning_min', coalesce((view->>'cleaning_min')::int, 20))";
 
-async fn rows(snapshot: &Transaction<'_>, table: &str, show: ShowId) -> Result<Table, tokio_postgres::Error> {
+async fn rows(
+    snapshot: &Transaction<'_>,
+    table: &str,
+    journal: JournalId,
+) -> Result<Table, tokio_postgres::Error> {
     let (column, key) = match table {
         "shows" => ("id", "id::text"),
         "projected" => ("show_id", "show_id::text"),
@@ -267,7 +288,7 @@ async fn rows(snapshot: &Transaction<'_>, table: &str, show: ShowId) -> Result<T
     };
     let of_view = if table == "shows" { OF_VIEW } else { "" };
     let select = format!("SELECT {key}, to_jsonb(t) {of_view} FROM {table} t WHERE {column} = $1");
-    let rows = snapshot.query(&select, &[&show.0]).await?;
+    let rows = snapshot.query(&select, &[&journal.0]).await?;
     Ok(rows.iter().map(|row| (row.get(0), self::row(row.get(1)))).collect())
 }
 

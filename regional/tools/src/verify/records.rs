@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use common::{CinemaId, CompanyId, HallId, JournalKind, MovieId, RegionName, ShiftId, ShowId, UserId};
+use common::{CinemaId, CompanyId, HallId, MovieId, RecordsId, RegionName, ShiftId, UserId};
 use data_encoding::{BASE64, HEXLOWER};
 use domain::records::Record;
 use domain::{CommandRecord, Event};
@@ -65,7 +65,7 @@ impl Latest {
     pub async fn compare(
         mut self,
         snapshot: &Transaction<'_>,
-        (region, journal): (&str, ShowId),
+        (region, journal): (&str, RecordsId),
         seq: i64,
         findings: &mut BreachCollector,
     ) -> Result<(), tokio_postgres::Error> {
@@ -76,9 +76,9 @@ impl Latest {
         if revision != self.revision {
             wrong(format!("the tables are at revision {revision}, the journal at {}", self.revision));
         }
-        let mut rows = match journal.kind() {
-            JournalKind::Cinema(cinema) => of_cinema(snapshot, cinema).await?,
-            _ => posters(snapshot, region, journal).await?,
+        let mut rows = match journal.cinema() {
+            Some(cinema) => of_cinema(snapshot, cinema).await?,
+            None => posters(snapshot, region, journal).await?,
         };
         // Before this record, the home region has rows that are yet to be adopted.
         let is_complete = self.values.remove(&("complete".into(), "journal".into())).is_some();
@@ -231,7 +231,7 @@ async fn of_cinema(snapshot: &Transaction<'_>, cinema: CinemaId) -> Result<Value
 async fn posters(
     snapshot: &Transaction<'_>,
     region: &str,
-    journal: ShowId,
+    journal: RecordsId,
 ) -> Result<Values, tokio_postgres::Error> {
     let select = "SELECT movie_id, media_type, encode(sha256(image), 'hex') AS image
                     FROM (SELECT movie_id, media_type, image FROM posters WHERE $1

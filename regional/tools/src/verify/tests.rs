@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 
 use common::clock;
 use deadpool_postgres::Pool;
-use domain::book::BookEvent;
+use domain::gift_book::BookEvent;
 use domain::{Event, FORMAT, Key};
 use jiff::SignedDuration;
 use regional::testing::{Database, TestRegion, wait_until};
@@ -23,12 +23,12 @@ fn store(region: &str, pool: &Pool) -> Store {
 }
 
 /// The broken rules, by show.
-fn reported(report: &Report) -> BTreeSet<(ShowId, Rule)> {
-    report.breaches.iter().map(|breach| (breach.show, breach.rule)).collect()
+fn reported(report: &Report) -> BTreeSet<(JournalId, Rule)> {
+    report.breaches.iter().map(|breach| (breach.journal, breach.rule)).collect()
 }
 
 /// Folds the journals into the read models.
-async fn project(region: &TestRegion, shows: &[ShowId]) {
+async fn project(region: &TestRegion, shows: &[JournalId]) {
     let stop = CancellationToken::new();
     region.project(&stop);
     for show in shows {
@@ -137,7 +137,7 @@ async fn each_damaged_row_is_reported() {
     project(&region, &shows).await;
     let report = verify(&[store("eu", pool)], |_| ()).await.unwrap();
     assert_eq!(report.breaches, []);
-    assert_eq!(report.regions["eu"].shows, shows.len() as u64);
+    assert_eq!(report.regions["eu"].journals, shows.len() as u64);
     assert_eq!(report.regions["eu"].behind, 0);
 
     let client = pool.get().await.unwrap();
@@ -164,7 +164,7 @@ async fn rows_of_an_earlier_release_are_behind_and_no_breach() {
     project(&region, &[show]).await;
     let old = "UPDATE reservations SET reference = 'old'; UPDATE projected SET stated_revision = 0";
     pool.get().await.unwrap().batch_execute(old).await.unwrap();
-    assert_eq!(super::one_show(&store("eu", pool), show).await.unwrap(), Some((Vec::new(), true)));
+    assert_eq!(super::one_journal(&store("eu", pool), show).await.unwrap(), Some((Vec::new(), true)));
 }
 
 type Tamper = fn(&mut Vec<Draft>);
@@ -184,7 +184,7 @@ const LIES: &[(&str, Rule, Tamper)] = &[
     ("a seat sold twice", Rule::SeatTwice, |drafts| {
         insert_after(drafts, 1, |draft| {
             let Event::Reserved { reservation, .. } = draft.event() else { unreachable!() };
-            *reservation = common::ReservationId::new(reservation.show(), clock::now(), 77);
+            *reservation = common::ReservationId::new(reservation.journal(), clock::now(), 77);
         });
     }),
     ("a blocked seat sold", Rule::SeatTwice, |drafts| {
@@ -227,7 +227,7 @@ const LIES: &[(&str, Rule, Tamper)] = &[
         insert_after(drafts, at, |draft| {
             draft.groups[0].events.truncate(1);
             *draft.event() = Event::RefundStarted {
-                refund: common::RefundId::new(back.refund.show(), clock::now(), 79),
+                refund: common::RefundId::new(back.refund.journal(), clock::now(), 79),
                 payment: back.payment,
                 amount: back.amount,
                 reason: "x".into(),
@@ -246,7 +246,7 @@ const LIES: &[(&str, Rule, Tamper)] = &[
         let at = find(drafts, |e| matches!(e, Event::PaymentFailed { .. }));
         let Event::PaymentFailed { payment, .. } = drafts[at].event() else { unreachable!() };
         let payment = *payment;
-        let refund = common::RefundId::new(payment.show(), clock::now(), 80);
+        let refund = common::RefundId::new(payment.journal(), clock::now(), 80);
         insert_after(drafts, at, |d| *d.event() = Event::PaymentUnclaimed { payment, refund });
         insert_after(drafts, at + 1, |d| *d.event() = Event::RefundFailed { refund, reason: "x".into() });
         let (amount, reason) = (1_000_000, "x".to_owned());
@@ -329,7 +329,7 @@ async fn diverging_regions_are_reported_and_a_shorter_journal_is_not() {
     assert_eq!(report.compared, 3);
     let expected = Breach {
         region: "us".into(),
-        show,
+        journal: show,
         seq: Some(5),
         rule: Rule::Prefix,
         detail: "its entry is not that of eu".into(),
@@ -367,9 +367,9 @@ async fn read_models_may_be_ahead_of_the_mark_where_a_majority_holds_the_entry()
     let stores = [store("eu", &region.app.pool), store("us", &us.pool), store("ap", &ap.pool)];
     let report = verify(&stores, |_| ()).await.unwrap();
     assert!(report.breaches.iter().all(|breach| breach.region == "eu" && breach.rule == Rule::ReadModel));
-    let reported: BTreeSet<_> = report.breaches.iter().map(|breach| breach.show).collect();
+    let reported: BTreeSet<_> = report.breaches.iter().map(|breach| breach.journal).collect();
     assert_eq!(reported, BTreeSet::from([shows[1], shows[2]]), "{:#?}", report.breaches);
-    let of_alone = report.breaches.iter().find(|breach| breach.show == shows[1]).unwrap();
+    let of_alone = report.breaches.iter().find(|breach| breach.journal == shows[1]).unwrap();
     let seq = alone.len();
     assert_eq!(of_alone.detail, format!("the read models stand at {seq}, which 1 of 3 hold"));
 }

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use common::{RegionName, ReservationId, ShowId, UserId, clock};
 use domain::{Cancellation, CommandRecord, Event, SeatLine, encode};
-use engine::journal::{Journal, chain};
+use engine::journal::{JournalStore, chain};
 use jiff::SignedDuration;
 use replication::Ballot;
 
@@ -115,7 +115,7 @@ pub async fn long_show(url: &str, entries: u64, history: History) -> anyhow::Res
             from: None,
             events,
         }]);
-        before = chain(&before, show, seq, ballot, 1, &events);
+        before = chain(&before, show.into(), seq, ballot, 1, &events);
         seqs.push(i64::try_from(seq)?);
         hashes.push(before.clone());
         written.push(events);
@@ -133,7 +133,7 @@ pub async fn long_show(url: &str, entries: u64, history: History) -> anyhow::Res
 
 /// Does what the background task of a regional process does for a long journal.
 pub async fn take_snapshot(url: &str, show: ShowId) -> anyhow::Result<()> {
-    Journal::new(migrations::pool(url, 1)?).take_snapshot(show).await
+    JournalStore::new(migrations::pool(url, 1)?).take_snapshot(show.into()).await
 }
 
 /// How long a process takes until it leads a show that it has not led before, as measured by the first request.

@@ -6,13 +6,13 @@ use common::tls::Tls;
 use common::{CinemaId, HallId, MovieId, PaymentId, RegionName, ReservationId, ShowId, UserId, clock};
 use domain::{
     Command, CommandRecord, CommandRequest, Created, Event, Key, Method, Origin, PlanRow, PlanSeat,
-    PriceLine, Reserve, Rules, SeatSelection, SeatType, StartPayment,
+    PriceLine, Reserve, Rules, SalesCommand, SeatSelection, SeatType, ShowCommand, StartPayment,
 };
-use engine::leaders::{CommandResult, LeaderError, ShowLeaders};
+use engine::leaders::{CommandResult, LeaderError, Leaders};
 use engine::session::Session;
 use engine::{Deps, Engine};
 use jiff::SignedDuration;
-use raft::client::{RegistryClient, RegistryView, ShowRecord};
+use raft::client::{JournalRecord, RegistryClient, RegistryView};
 use regional::outputs::projection::{Projector, ReadModels};
 use regional::runtime::metrics::Metrics;
 use regional::runtime::projection_queue::ProjectionQueue;
@@ -27,7 +27,7 @@ const ROW: u32 = 50;
 pub struct Marquee {
     region: RegionName,
     view: RegistryView,
-    leaders: ShowLeaders,
+    leaders: Leaders,
     queue: ProjectionQueue,
     pool: deadpool_postgres::Pool,
     shows: Vec<ShowId>,
@@ -65,11 +65,11 @@ impl Marquee {
         });
         let leaders = engine.leaders.clone();
         let projector = Projector {
-            journal: engine.journal.clone(),
+            store: engine.store.clone(),
             pool: pool.clone(),
             leaders: leaders.clone(),
             queue: queue.clone(),
-            shows_behind: Metrics::new(&prometheus::Registry::new())?.projection_behind,
+            journals_behind: Metrics::new(&prometheus::Registry::new())?.projection_behind,
         };
         tokio::spawn(projector.run(stop.clone()));
         let (shows_led, names) = (Vec::with_capacity(shows as usize), Vec::new());
@@ -88,12 +88,7 @@ impl Marquee {
             let id = facts.show;
             self.owns(id);
             let events = vec![Event::Created(Box::new(facts))];
-            self.leaders
-                .create(
-                    id,
-                    CommandRecord { at: clock::now(), by: None, key: None, trace: None, from: None, events },
-                )
-                .await?;
+            self.leaders.create(id, CommandRecord::new(clock::now(), events)).await?;
             self.shows.push(id);
         }
         self.queue.caught_up().await;
@@ -121,7 +116,7 @@ impl Marquee {
         let show = self.shows[booking.show as usize];
         let now = clock::now();
         let (id, payment) = (ReservationId::new(show, now, rand::random()), rand::random());
-        let reserve = Command::Reserve(Reserve {
+        let reserve = ShowCommand::Reserve(Reserve {
             id,
             reference: "K7QM2XPD".into(),
             customer: Some(UserId(Uuid::from_u128(rand::random()))),
@@ -134,7 +129,7 @@ impl Marquee {
             items: Vec::new(),
             or_for_guest: None,
         });
-        let pay = Command::StartPayment(StartPayment {
+        let pay = SalesCommand::StartPayment(StartPayment {
             id: PaymentId::new(show, now, payment),
             reservation: id,
             method: Method::Cash,
@@ -142,12 +137,12 @@ impl Marquee {
             limit: None,
             chance: payment,
         });
-        for command in [reserve, pay] {
+        for command in [Command::from(reserve), pay.into()] {
             let key = Some(Key { id: rand::random(), body: rand::random() });
             let by = Some(self.customers[0]);
             let (_, answer) = self
                 .leaders
-                .execute(show, CommandRequest { command, by, key, trace: None, from: None })
+                .dispatch(show.into(), CommandRequest { command, by, key, trace: None, from: None })
                 .await?;
             anyhow::ensure!(matches!(answer, CommandResult::Done { .. }), "{answer:?}");
         }
@@ -164,14 +159,14 @@ impl Marquee {
         self.view.note(owned(show, &self.region));
     }
 
-    pub(super) fn leaders(&self) -> &ShowLeaders {
+    pub(super) fn leaders(&self) -> &Leaders {
         &self.leaders
     }
 }
 
-fn owned(id: ShowId, region: &RegionName) -> ShowRecord {
+fn owned(id: ShowId, region: &RegionName) -> JournalRecord {
     let (home, owner, replicas) = (region.clone(), region.clone(), vec![region.clone()]);
-    ShowRecord { id, home, owner, epoch: 1, replicas, prior: Vec::new() }
+    JournalRecord { id: id.into(), home, owner, epoch: 1, replicas, prior: Vec::new() }
 }
 
 impl Drop for Marquee {
@@ -228,7 +223,7 @@ impl Design for Marquee {
     async fn book(&self, booking: Booking) -> anyhow::Result<Outcome> {
         let show = self.shows[booking.show as usize];
         let customer = self.customers[rand::random_range(0..self.customers.len())];
-        let command = Command::Reserve(Reserve {
+        let command = ShowCommand::Reserve(Reserve {
             id: ReservationId::new(show, clock::now(), rand::random()),
             reference: "BENCH".into(),
             customer: Some(customer),

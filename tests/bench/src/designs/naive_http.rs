@@ -177,7 +177,7 @@ impl Naive {
             gift_card: None,
             id,
             reference: "BENCH".into(),
-            show_id: show,
+            show_id: show.into(),
             status: ReservationStatus::Reserved,
             seats: names.into_iter().zip(prices).map(reserved).collect(),
             total: money(total),

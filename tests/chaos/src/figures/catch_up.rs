@@ -4,7 +4,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
 use anyhow::ensure;
-use common::ShowId;
+use common::JournalId;
 use futures::future::join_all;
 use marquee::launcher::Place;
 use serde_json::json;
@@ -67,7 +67,7 @@ pub async fn measure(bed: &TestBed, rounds: usize) -> anyhow::Result<Part> {
 }
 
 /// The number of entries of these shows in a region's store.
-async fn held(bed: &TestBed, place: usize, shows: &[ShowId]) -> anyhow::Result<u64> {
+async fn held(bed: &TestBed, place: usize, shows: &[JournalId]) -> anyhow::Result<u64> {
     let ids: Vec<uuid::Uuid> = shows.iter().map(|show| show.0).collect();
     let select = "SELECT coalesce(sum(seq), 0)::bigint FROM show_head WHERE show_id = ANY($1)";
     let held: i64 = bed.stores[place].pool.get().await?.query_one(select, &[&ids]).await?.get(0);
@@ -75,9 +75,9 @@ async fn held(bed: &TestBed, place: usize, shows: &[ShowId]) -> anyhow::Result<u
 }
 
 /// Reserves and cancels seats until there are enough entries.
-async fn write(bed: &TestBed, shows: &[ShowId]) -> anyhow::Result<()> {
+async fn write(bed: &TestBed, shows: &[JournalId]) -> anyhow::Result<()> {
     let (begun, failed) = (AtomicUsize::new(0), AtomicUsize::new(0));
-    let customer = async |no: usize, show: ShowId| {
+    let customer = async |no: usize, show: JournalId| {
         while begun.fetch_add(2, Ordering::Relaxed) < ENTRIES {
             let reserved = bed.reserve(OWNER, no, show, &bed.key()).await;
             let path = format!("/v1/reservations/{}/cancel", reserved.id);

@@ -5,7 +5,7 @@
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, ensure};
-use common::ShowId;
+use common::JournalId;
 use serde_json::json;
 
 use super::report::{Part, median, ms, percentile};
@@ -63,7 +63,7 @@ pub async fn measure(bed: &TestBed, rounds: usize) -> anyhow::Result<Part> {
 async fn by_turns(
     gateway: &str,
     token: &str,
-    show: ShowId,
+    show: JournalId,
     store: &str,
     rounds: usize,
 ) -> anyhow::Result<Vec<Seen>> {

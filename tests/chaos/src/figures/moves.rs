@@ -6,7 +6,7 @@ use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, ensure};
-use common::ShowId;
+use common::JournalId;
 use futures::future::join_all;
 use futures::{StreamExt, TryStreamExt, stream};
 use marquee::api::Api;
@@ -96,7 +96,7 @@ async fn under_load(bed: &TestBed, rounds: usize, part: &mut Part) -> anyhow::Re
 }
 
 /// Reserves and cancels until `stop` is cancelled. The customers are spread over all gateways.
-async fn buy(bed: &TestBed, show: ShowId, no: usize, sales: &Sales, stop: &CancellationToken) {
+async fn buy(bed: &TestBed, show: JournalId, no: usize, sales: &Sales, stop: &CancellationToken) {
     let place = no % REGIONS.len();
     let note = |sent: Instant, why: Option<String>| match why {
         None => {
@@ -142,7 +142,7 @@ async fn at_once(bed: &TestBed, rounds: usize, part: &mut Part) -> anyhow::Resul
         let admin = signed_in(&bed.platform, &bed.gateways[from]).await?;
         let began = Instant::now();
         let orders = stream::iter(bed.shows.iter().copied()).map(|show| order(&admin, show, REGIONS[to]));
-        let epochs: Vec<(ShowId, u64)> = orders.buffer_unordered(ORDERS_AT_ONCE).try_collect().await?;
+        let epochs: Vec<(JournalId, u64)> = orders.buffer_unordered(ORDERS_AT_ONCE).try_collect().await?;
         bed.led(to, &epochs).await?;
         rates.push(HOT as f64 / began.elapsed().as_secs_f64());
         print_progress(&format!(
@@ -155,7 +155,7 @@ async fn at_once(bed: &TestBed, rounds: usize, part: &mut Part) -> anyhow::Resul
     Ok(())
 }
 
-async fn order(admin: &Api, show: ShowId, to: &str) -> anyhow::Result<(ShowId, u64)> {
+async fn order(admin: &Api, show: JournalId, to: &str) -> anyhow::Result<(JournalId, u64)> {
     let moved = admin.post(&format!("/v1/shows/{show}/moves"), &json!({ "to": to })).await?;
     Ok((show, moved["epoch"].as_u64().context("a move without an epoch")?))
 }
@@ -179,7 +179,7 @@ async fn drained(bed: &TestBed, rounds: usize, part: &mut Part) -> anyhow::Resul
             tokio::time::sleep(Duration::from_millis(20)).await;
         }
         for to in (0..REGIONS.len()).filter(|to| *to != from) {
-            let theirs: Vec<(ShowId, u64)> = bed.view.owned_by(&region(to));
+            let theirs: Vec<(JournalId, u64)> = bed.view.owned_by(&region(to));
             bed.led(to, &theirs).await?;
         }
         rates.push(owned as f64 / began.elapsed().as_secs_f64());

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context, ensure};
 use common::tls::Certificates;
-use common::{RegionName, ShowId};
+use common::{JournalId, RegionName};
 use futures::{StreamExt, TryStreamExt, stream};
 use marquee::api::Api;
 use marquee::launcher::{Place, Platform, Sites};
@@ -40,7 +40,7 @@ pub struct TestBed {
     pub gateways: Vec<String>,
     pub stores: Vec<Store>,
     /// The shows that customers request, with a hundred seats each.
-    pub shows: Vec<ShowId>,
+    pub shows: Vec<JournalId>,
     pub registry: RegistryClient,
     pub view: RegistryView,
     pub http: reqwest::Client,
@@ -102,7 +102,7 @@ impl TestBed {
         place: usize,
         count: usize,
         (rows, seats): (u32, u32),
-    ) -> anyhow::Result<Vec<ShowId>> {
+    ) -> anyhow::Result<Vec<JournalId>> {
         let admin = signed_in(&self.platform, &self.gateways[place]).await?;
         shows(&admin, place, &self.movie, count, (rows, seats)).await
     }
@@ -111,10 +111,13 @@ impl TestBed {
     pub async fn register(&self, count: usize) -> anyhow::Result<()> {
         let began = Instant::now();
         let homes: Vec<RegionName> = (0..REGIONS.len()).map(region).collect();
-        let made = stream::iter(0..count).map(|no| {
-            let home = homes[no % homes.len()].clone();
-            async move { self.registry.create_show(ShowId::new(&home), &home).await.map(drop) }
-        });
+        let made =
+            stream::iter(0..count).map(|no| {
+                let home = homes[no % homes.len()].clone();
+                async move {
+                    self.registry.create_journal(common::ShowId::new(&home).into(), &home).await.map(drop)
+                }
+            });
         made.buffer_unordered(REGISTERING).try_collect::<()>().await?;
         crate::progress::print_progress(&format!(
             "registered {count} additional shows after {:.0} s",
@@ -158,7 +161,7 @@ impl TestBed {
     }
 
     /// Reserves any free seat of a show.
-    pub async fn reserve(&self, place: usize, customer: usize, show: ShowId, key: &str) -> RequestOutcome {
+    pub async fn reserve(&self, place: usize, customer: usize, show: JournalId, key: &str) -> RequestOutcome {
         let body = json!({"best": {"count": 1, "category": "adult"}});
         self.send_request(place, customer, &format!("/v1/shows/{show}/reservations"), &body, key).await
     }
@@ -195,21 +198,22 @@ impl TestBed {
         let to = region(place);
         let moved = stream::iter(self.shows.iter().copied()).map(async |show| {
             loop {
-                let record = self.registry.get_show(show).await?.context("a show that is not registered")?;
-                match self.registry.move_show(show, &to, record.epoch).await {
+                let record =
+                    self.registry.get_journal(show).await?.context("a show that is not registered")?;
+                match self.registry.move_journal(show, &to, record.epoch).await {
                     // The registry moved the show meanwhile. Try again.
                     Err(RegistryError::Refused(why)) if why.code == "epoch-passed" => {}
                     moved => return anyhow::Ok((show, moved?.epoch)),
                 }
             }
         });
-        let epochs: Vec<(ShowId, u64)> = moved.buffer_unordered(PARALLEL).try_collect().await?;
+        let epochs: Vec<(JournalId, u64)> = moved.buffer_unordered(PARALLEL).try_collect().await?;
         self.led(place, &epochs).await
     }
 
     /// Waits until the region's store has an entry of each show with the given epoch. The leader's first entry has
     /// that epoch.
-    pub async fn led(&self, place: usize, epochs: &[(ShowId, u64)]) -> anyhow::Result<()> {
+    pub async fn led(&self, place: usize, epochs: &[(JournalId, u64)]) -> anyhow::Result<()> {
         let ids: Vec<Uuid> = epochs.iter().map(|(show, _)| show.0).collect();
         let wanted: Vec<i64> = epochs.iter().map(|(_, epoch)| epoch.cast_signed()).collect();
         let select = "SELECT count(*) FROM show_head h JOIN unnest($1::uuid[], $2::bigint[]) AS w (id, epoch)
@@ -289,7 +293,7 @@ pub async fn shows(
     movie: &str,
     count: usize,
     (rows, seats): (u32, u32),
-) -> anyhow::Result<Vec<ShowId>> {
+) -> anyhow::Result<Vec<JournalId>> {
     let cinema = setup::cinema(admin, place, movie).await?;
     let grid = json!({"name": "Hall", "grid": {"rows": rows, "seats": seats}});
     let hall = Arc::new(setup::id(&admin.post(&format!("/v1/cinemas/{cinema}/halls"), &grid).await?)?);

@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicU32, AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use common::ShowId;
+use common::JournalId;
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 use reqwest::StatusCode;
@@ -57,7 +57,7 @@ pub struct Load {
 /// A customer's reservation.
 #[derive(Clone, Debug)]
 struct Held {
-    show: ShowId,
+    show: JournalId,
     id: String,
     customer: Arc<Guest>,
     paid: bool,
@@ -67,7 +67,7 @@ struct Held {
 #[derive(Clone, Debug)]
 struct PendingCommand {
     kind: Kind,
-    show: ShowId,
+    show: JournalId,
     customer: Arc<Guest>,
     path: String,
     body: Value,
@@ -148,7 +148,7 @@ impl Load {
     }
 
     /// Begins a reservation for this show through this gateway, in addition to the random commands.
-    pub fn probe(self: &Arc<Self>, show: ShowId, gateway: usize) {
+    pub fn probe(self: &Arc<Self>, show: JournalId, gateway: usize) {
         let mut rng = lock(&self.rng);
         let Some(customer) = self.customer(&mut rng) else { return };
         let command = PendingCommand {

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, anyhow, bail, ensure};
-use common::ShowId;
+use common::JournalId;
 use data_encoding::BASE64URL_NOPAD;
 use rand::Rng;
 use reqwest::{RequestBuilder, StatusCode};
@@ -70,7 +70,7 @@ impl Load {
         is_complete
     }
 
-    async fn find_show(&self, place: usize, gateway: &str) -> anyhow::Result<ShowId> {
+    async fn find_show(&self, place: usize, gateway: &str) -> anyhow::Result<JournalId> {
         let get = |path: String| self.http.get(format!("{gateway}{path}"));
         let near = get(format!("/v1/cinemas?near={},{}", PLACE.0, PLACE.1));
         let (cinemas, name) = (json_of(near).await.context("the cinemas")?, cinema_name(place));
@@ -83,7 +83,7 @@ impl Load {
         let shows = items(&shows);
         ensure!(!shows.is_empty(), "the programme is empty");
         let chosen = lock(&self.rng).random_range(0..shows.len());
-        let show: ShowId = serde_json::from_value(shows[chosen]["id"].clone())?;
+        let show: JournalId = serde_json::from_value(shows[chosen]["id"].clone())?;
         body_of(get(format!("/v1/shows/{show}/seats"))).await.context("the seats")?;
         Ok(show)
     }
@@ -102,7 +102,7 @@ impl Load {
     }
 
     /// A refusal, such as that of a sold-out show, completes the visit too.
-    async fn buy(&self, customer: Arc<Guest>, show: ShowId) -> anyhow::Result<()> {
+    async fn buy(&self, customer: Arc<Guest>, show: JournalId) -> anyhow::Result<()> {
         let gateway = Some(customer.gateway);
         let mut command = PendingCommand {
             kind: Kind::Reserve,

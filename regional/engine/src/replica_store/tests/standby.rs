@@ -39,9 +39,9 @@ async fn sales_continue_on_a_synchronous_standby_only_with_the_setting() {
     let (with_setting, without) = (process(&url, true), process(&url, false));
     let (guard, pool) = with_setting.clone();
     let engine = Engine::start(Deps { guard, pool, ..deps(&url, 1) });
-    let journal = show(&engine).await;
+    let show = show(&engine).await;
     let sell = async |seat: &str, key: u8| {
-        let result = engine.leaders.execute(show, reserve_seat(journal, seat, Some([key; 16]))).await;
+        let result = engine.leaders.execute(show, reserve_seat(show, seat, Some([key; 16]))).await;
         result.ok().map(|(_, result)| matches!(result, CommandResult::Done { .. }))
     };
     assert_eq!(sell("A1", 1).await, Some(true));

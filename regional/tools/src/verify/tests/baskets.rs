@@ -1,53 +1,50 @@
 //! A basket that stops after any step is no breach. One that lacks a step, or differs from its intent, is one.
 
-use common::{BasketId, GiftCodeId, ReservationId, UserId};
-use domain::baskets::{self, Action, BasketCommand, DraftPart, Goods, Intent, Offer, Run, SeatWish, Step};
-use domain::book::{BookCommand, CodeDigest, Issue, PaidWith, Worth};
+use std::ops::ControlFlow;
+
+use common::{BasketId, BookId, DayId, GiftCodeId, JournalKind, ReservationId, UserId};
+use domain::baskets::{self, BasketCommand, DraftPart, Intent, Offer, PartGoods, SeatWish};
+use domain::gift_book::{BookCommand, CodeDigest, Issue, PaidWith, Worth};
 use domain::testing::{Stage, facts, terms};
 use domain::vouchers::{Discount, DiscountType};
-use domain::{Command, CommandRequest, Created, OrderedItem, Show, Terms};
+use domain::work::{self, Action, BasketStep, Env, Reply, Runner};
+use domain::{CommandRequest, Created, DayCommand, JournalState, OrderedItem, Terms};
 
 use super::*;
 use crate::archive::{Plan, archive};
 
 /// The show, the day and the book.
-type Journals = [Stage; 3];
+type Journals = [Stage<JournalState>; 3];
 
 const HALF: Discount = Discount { kind: DiscountType::Percent, value: 50 };
 
-fn code(book: ShowId, number: u8) -> GiftCodeId {
+fn code(book: BookId, number: u8) -> GiftCodeId {
     GiftCodeId::new(book, domain::testing::start(), number.into())
 }
 
 /// The book has a card of 3.01 and a voucher.
 fn open(facts: &Created) -> Journals {
-    let Created { cinema, currency, ref home, .. } = *facts;
-    let day = baskets::day_facts(
-        cinema.day(jiff::civil::date(2027, 3, 1)),
-        home.clone(),
-        cinema,
-        currency,
-        domain::testing::start(),
-    );
-    let mut book = Stage::new();
-    book.journal[0][1].events =
-        vec![Event::Book(Box::new(BookEvent::Opened { cinema, home: home.clone(), currency }))];
-    book.show = Show::fold(None, 1, &book.journal[0]).unwrap().unwrap();
+    let Created { cinema, currency, .. } = *facts;
+    let mut book = Stage::book(facts);
     let voucher = Worth::Voucher { discount: HALF, uses: 1, valid_from: None, valid_until: None };
     for (number, worth) in (0..).zip([Worth::GiftCard { amount: 301, paid_with: PaidWith::Free }, voucher]) {
         let (id, digest, key) =
             (code(cinema.book(), number), CodeDigest([number; 16]), Key { id: [number; 16], body: [0; 16] });
-        book.execute(Command::Book(Box::new(BookCommand::Issue(Issue { id, digest, key, currency, worth }))));
+        book.execute(BookCommand::Issue(Issue { id, digest, key, currency, worth }));
     }
-    [Stage::of(facts.clone()), Stage::of(Created { terms: facts.terms.clone(), ..day }), book]
+    [Stage::of(facts.clone()).untyped(), Stage::day(facts).untyped(), book.untyped()]
 }
 
 /// A ticket, a drink and a new card, paid in all ways.
 fn intent([show, day, book]: &Journals) -> Intent {
-    let (book, now) = (book.show.id(), show.now);
-    let part = |stage: &Stage, goods, discounts: &[Discount]| {
-        let reservation = ReservationId::new(stage.show.id(), now, 1);
-        let appraisal = baskets::appraise(&stage.show, reservation, &goods, discounts, None, now).unwrap().0;
+    let (book, now) = (BookId::unchecked(book.id()), show.now);
+    let part = |stage: &Stage<JournalState>, goods, discounts: &[Discount]| {
+        let reservation = ReservationId::new(stage.id(), now, 1);
+        let appraisal = match &stage.state {
+            JournalState::Show(show) => show.appraise(reservation, &goods, discounts, None, now),
+            day => day.as_day().unwrap().appraise(reservation, &goods, discounts, None, now),
+        };
+        let appraisal = appraisal.unwrap().0;
         DraftPart {
             reservation,
             goods,
@@ -55,14 +52,16 @@ fn intent([show, day, book]: &Journals) -> Intent {
             appraisal,
         }
     };
-    let seats = Goods::Seats { reference: "A".into(), seats: vec![SeatWish::default()] };
-    let items =
-        Goods::Items { reference: "B".into(), items: vec![OrderedItem { code: "cola".into(), quantity: 1 }] };
+    let seats = PartGoods::Seats { reference: "A".into(), seats: vec![SeatWish::default()] };
+    let items = PartGoods::Items {
+        reference: "B".into(),
+        items: vec![OrderedItem { code: "cola".into(), quantity: 1 }],
+    };
     let draft = baskets::Draft {
-        id: BasketId::new(day.show.id(), now, 1),
+        id: BasketId::new(DayId::unchecked(day.id()), now, 1),
         request: Key { id: [9; 16], body: [9; 16] },
         cashier: UserId::new(),
-        currency: show.show.plan.facts.currency,
+        currency: show.state.sales().unwrap().heading.currency,
         coin: Some(5),
         parts: vec![part(show, seats, &[HALF]), part(day, items, &[])],
         cards: vec![(code(book, 2), CodeDigest([2; 16]), 1_002)],
@@ -72,33 +71,46 @@ fn intent([show, day, book]: &Journals) -> Intent {
     baskets::plan(draft, &Offer { cards: vec![(code(book, 0), 301)], terminal: 102, cash: 5_000 }, 1, earlier)
 }
 
-fn make(journals: &mut Journals, step: &Step) {
-    let stage = journals.iter_mut().find(|stage| stage.show.id() == step.journal).unwrap();
+fn make(journals: &mut Journals, step: &BasketStep) {
+    let stage = journals.iter_mut().find(|stage| stage.id() == step.journal).unwrap();
     stage.submit(CommandRequest { command: step.command(), by: step.by, key: None, trace: None, from: None });
 }
 
 /// All steps of a basket in a new cinema. One that is not sold is abandoned instead of its commit.
-fn all_steps(is_sold: bool) -> (Created, Vec<Step>) {
+fn all_steps(is_sold: bool) -> (Created, Vec<BasketStep>) {
     let facts = Created { terms: Terms { cash_rounding: Some(5), ..terms() }.stored(), ..facts() };
-    let (mut journals, mut run, mut steps) = (open(&facts), Run::default(), Vec::new());
+    let mut journals = open(&facts);
     let intent = intent(&journals);
-    let basket = intent.id;
-    let mut next =
-        Some(Step::new(basket.show(), BasketCommand::Begin { intent, terms: facts.terms.clone() }, None));
-    while let Some(mut step) = next {
-        if !is_sold && matches!(step.action, Action::Basket(BasketCommand::Commit(_))) {
-            step.action = Action::Basket(BasketCommand::Abort { basket, failure: None });
+    let (basket, begin) = (intent.id, DayCommand::Begin { intent, terms: facts.terms.clone() });
+    let mut steps = vec![BasketStep::new(basket.journal(), BasketCommand::Day(begin), None)];
+    make(&mut journals, &steps[0]);
+    let state =
+        |journals: &Journals| journals[1].state.as_day().unwrap().baskets.get(basket).unwrap().clone();
+    let env = Env {
+        journal: None,
+        now: journals[1].now,
+        version: common::version::NEWEST,
+        chance: [1, 2],
+        batch: 1,
+    };
+    let (mut runner, mut reply) = (Runner::basket(state(&journals)), Reply::Done);
+    while let ControlFlow::Continue(work::Step::Basket(_, mut step)) = runner.next(Ok(reply), &env) {
+        if !is_sold && matches!(step.action, Action::Basket(BasketCommand::Day(DayCommand::Commit(_)))) {
+            step.action = Action::Basket(DayCommand::Abort { basket, failure: None }.into());
         }
         make(&mut journals, &step);
         steps.push(step);
-        run.advance(None);
-        next = run.next(journals[1].show.baskets().get(basket).unwrap(), journals[1].now);
+        reply = Reply::Basket { failure: None, basket: Some(Box::new(state(&journals))) };
     }
     (facts, steps)
 }
 
 /// Stores the journals after the changed steps, and returns their ids.
-async fn write_basket(pool: &Pool, is_sold: bool, change: impl FnOnce(&mut Vec<Step>)) -> Vec<ShowId> {
+async fn write_basket(
+    pool: &Pool,
+    is_sold: bool,
+    change: impl FnOnce(&mut Vec<BasketStep>),
+) -> Vec<JournalId> {
     let (facts, mut steps) = all_steps(is_sold);
     change(&mut steps);
     let (mut journals, mut ids) = (open(&facts), Vec::new());
@@ -110,8 +122,8 @@ async fn write_basket(pool: &Pool, is_sold: bool, change: impl FnOnce(&mut Vec<S
     ids
 }
 
-fn intent_of(steps: &mut [Step]) -> &mut Intent {
-    let Action::Basket(BasketCommand::Begin { intent, .. }) = &mut steps[0].action else {
+fn intent_of(steps: &mut [BasketStep]) -> &mut Intent {
+    let Action::Basket(BasketCommand::Day(DayCommand::Begin { intent, .. })) = &mut steps[0].action else {
         panic!("no intent")
     };
     intent
@@ -120,7 +132,7 @@ fn intent_of(steps: &mut [Step]) -> &mut Intent {
 /// The position of the commit or the abort.
 const DECISION: usize = 5;
 
-type Damage = fn(&mut [Step]);
+type Damage = fn(&mut [BasketStep]);
 
 /// Damage to a sold basket, and what is reported.
 const DAMAGES: [(Damage, &str); 6] = [
@@ -131,8 +143,10 @@ const DAMAGES: [(Damage, &str); 6] = [
     (|steps| steps[DECISION + 1].by = Some(UserId::new()), "has other goods or payments"),
     (
         |steps| {
-            steps[DECISION].action =
-                Action::Basket(BasketCommand::Abort { basket: intent_of(steps).id, failure: None })
+            steps[DECISION].action = Action::Basket(BasketCommand::Day(DayCommand::Abort {
+                basket: intent_of(steps).id,
+                failure: None,
+            }))
         },
         "is issued",
     ),
@@ -153,8 +167,10 @@ async fn a_basket_that_is_half_sold_or_half_undone_is_found() {
     project(&region, &cases.iter().flat_map(|(ids, _)| ids.clone()).collect::<Vec<_>>()).await;
     let breaches = verify(&[store("eu", pool)], |_| ()).await.unwrap().breaches;
     for (case, (ids, detail)) in cases.iter().enumerate() {
-        let own: Vec<_> =
-            breaches.iter().filter(|breach| (breach.show, breach.rule) == (ids[1], Rule::Basket)).collect();
+        let own: Vec<_> = breaches
+            .iter()
+            .filter(|breach| (breach.journal, breach.rule) == (ids[1], Rule::Basket))
+            .collect();
         assert!(own.iter().any(|breach| breach.detail.contains(detail)), "case {case}: {own:#?}");
     }
 }
@@ -180,7 +196,11 @@ async fn an_interrupted_basket_is_no_breach_and_keeps_its_day_from_the_archive()
         let before = domain::testing::start() + SignedDuration::from_hours(hours);
         let plan = Plan { before, folder: folder.path().to_owned(), dry_run: false, forget_lists: false };
         let left = archive(&stores[0], &plan, &mut |_| Ok(())).await.unwrap().left;
-        let days: BTreeSet<_> = left.iter().map(|left| left.show).filter(|id| id.is_day()).collect();
+        let days: BTreeSet<_> = left
+            .iter()
+            .map(|left| left.journal)
+            .filter(|id| matches!(id.kind(), JournalKind::Day(_)))
+            .collect();
         assert!(
             days.is_superset(&unfinished) && days.len() == unfinished.len() + finished_days_left,
             "{left:#?}"

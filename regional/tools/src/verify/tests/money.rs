@@ -4,7 +4,8 @@ use common::{PaymentId, ReservationId, UserId};
 use domain::testing::{Stage, Wanted, facts, terms};
 use domain::{
     Cancel, CancelItems, ChangeShow, CheckIn, Command, CommandRequest, Created, Decision, ManualRefund,
-    Method, NamedLines, NewRefund, OrderedItem, Outcome, RefundStatus, ReverseHandout, Terms,
+    Method, NamedLines, NewRefund, OrderedItem, Outcome, RefundStatus, ReverseHandout, SalesCommand,
+    ShowCommand, Terms,
 };
 use serde_json::json;
 
@@ -25,18 +26,24 @@ fn all_settings() -> Terms {
     serde_json::from_value(terms).unwrap()
 }
 
-fn send(stage: &mut Stage, by: UserId, command: Command) {
+fn send(stage: &mut Stage, by: UserId, command: impl Into<Command>) {
+    let command = command.into();
     let decision = stage.submit(CommandRequest { command, by: Some(by), key: None, trace: None, from: None });
     assert!(matches!(decision, Decision::Do(_)), "{decision:?}");
 }
 
 fn cancel(stage: &mut Stage, by: UserId, by_staff: bool, reservation: ReservationId, seat: &str) {
     let (seats, refund) = (Some(vec![seat.to_owned()]), stage.refund_id());
-    send(stage, by, Command::Cancel(Cancel { reservation, seats, by_staff, refund }));
+    send(stage, by, ShowCommand::Cancel(Cancel { reservation, seats, by_staff, refund }));
 }
 
-fn pay_out(payment: PaymentId) -> Command {
-    Command::RefundManually(ManualRefund { payment, amount: None, reason: "fetched".into(), in_cash: true })
+fn pay_out(payment: PaymentId) -> SalesCommand {
+    SalesCommand::RefundManually(ManualRefund {
+        payment,
+        amount: None,
+        reason: "fetched".into(),
+        in_cash: true,
+    })
 }
 
 /// `is_settled`: the owed cash is paid out in the end.
@@ -53,22 +60,22 @@ fn journal(is_settled: bool) -> Vec<Draft> {
     send(
         stage,
         staff,
-        Command::Refund(NewRefund { id, payment, amount: Some(333), reason: "noise".into(), lines }),
+        SalesCommand::Refund(NewRefund { id, payment, amount: Some(333), reason: "noise".into(), lines }),
     );
     let refund = stage.refund_id();
-    send(stage, staff, Command::CancelItems(CancelItems { reservation, items: one("popcorn"), refund }));
+    send(stage, staff, SalesCommand::CancelItems(CancelItems { reservation, items: one("popcorn"), refund }));
     cancel(stage, ann, false, reservation, "A4");
 
     let ticket_tax = Some(Some(domain::TaxRate { tax_ppm: 81_000, taxes: Vec::new() }));
-    send(stage, staff, Command::ChangeShow(ChangeShow { ticket_tax, ..ChangeShow::default() }));
+    send(stage, staff, ShowCommand::ChangeShow(ChangeShow { ticket_tax, ..ChangeShow::default() }));
     let online = stage.reserve(ann, &["B1", "B2"]).unwrap();
     let cash = stage.start_payment(online, Method::Cash).unwrap();
-    let starts_at = Some(stage.show.starts_at + SignedDuration::from_hours(1));
-    send(stage, staff, Command::ChangeShow(ChangeShow { starts_at, ..ChangeShow::default() }));
+    let starts_at = Some(stage.state.starts_at + SignedDuration::from_hours(1));
+    send(stage, staff, ShowCommand::ChangeShow(ChangeShow { starts_at, ..ChangeShow::default() }));
     cancel(stage, ann, false, online, "B1");
     send(stage, staff, pay_out(cash));
-    send(stage, staff, Command::ReverseHandout(ReverseHandout { payment: cash, by_manager: true }));
-    assert!(stage.show.payments[&cash].outstanding() > 0);
+    send(stage, staff, SalesCommand::ReverseHandout(ReverseHandout { payment: cash, by_manager: true }));
+    assert!(stage.state.sales.payments[&cash].outstanding() > 0);
     if is_settled {
         send(stage, staff, pay_out(cash));
     }
@@ -76,13 +83,13 @@ fn journal(is_settled: bool) -> Vec<Draft> {
     let sold = stage.reserve_with(Wanted { staff: Some(staff), ..Wanted::seats(&["B3", "B4"]) }).unwrap();
     stage.start_payment(sold, Method::Cash).unwrap();
     let scan = CheckIn { ticket: stage.ticket(sold), nonce: "1".into(), at: None, force: true };
-    send(stage, staff, Command::CheckIn(scan));
+    send(stage, staff, ShowCommand::CheckIn(scan));
     cancel(stage, staff, true, sold, "B3");
-    assert_eq!(stage.show.used_cancellations(stage.reservation(sold)).len(), 1);
+    assert_eq!(stage.state.used_cancellations(stage.reservation(sold)).len(), 1);
 
-    let pending = stage.show.refunds.values().filter(|r| r.status == RefundStatus::Pending);
+    let pending = stage.state.sales.refunds.values().filter(|r| r.status == RefundStatus::Pending);
     for refund in pending.map(|refund| refund.id).collect::<Vec<_>>() {
-        stage.execute(Command::SettleRefund { refund, failed: None });
+        stage.execute(SalesCommand::SettleRefund { refund, failed: None });
     }
     let draft = |groups: &Vec<domain::CommandRecord>| Draft {
         ballot: (1, 1, 1),
@@ -116,7 +123,7 @@ async fn a_show_with_all_settings_and_steps_is_verified_and_archived() {
     ] {
         let update = format!("UPDATE {damage} WHERE show_id = $1");
         pool.get().await.unwrap().execute(&update, &[&owing.0]).await.unwrap();
-        let (breaches, _) = one_show(&stores[0], owing).await.unwrap().unwrap();
+        let (breaches, _) = one_journal(&stores[0], owing).await.unwrap().unwrap();
         assert!(breaches.iter().any(|breach| breach.detail.contains(found)), "{damage}: {breaches:#?}");
     }
 }

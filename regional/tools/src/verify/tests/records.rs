@@ -1,6 +1,6 @@
 //! The tables of a cinema and of posters must hold the latest records of their journals.
 
-use common::{CinemaId, MovieId, ShiftId, UserId};
+use common::{CinemaId, MovieId, RecordsId, ShiftId, UserId};
 use domain::records::Record;
 use regional::runtime::journals;
 use regional::testing::region;
@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use super::*;
 
-async fn put(test: &TestRegion, journal: ShowId, kind: &str, key: String, value: Value) {
+async fn put(test: &TestRegion, journal: RecordsId, kind: &str, key: String, value: Value) {
     let revision = journals::catch_up(&test.app, journal).await.unwrap();
     let records = vec![Record { kind: kind.into(), key, value }];
     journals::store(&test.app, journal, revision, records, Vec::new()).await.unwrap();
@@ -32,7 +32,7 @@ async fn rows_are_compared_with_the_latest_records() {
         )
         .await;
     assert_eq!(card.status, 200, "{}", card.body);
-    let (journal, posters) = (cinema.journal(), ShowId::posters(&region("eu")));
+    let (journal, posters) = (cinema.records(), RecordsId::posters(&region("eu")));
     let (id, cashier, movie) = (ShiftId::new(&region("eu")), UserId::new(), MovieId::new());
     let shift = |counted: i64| {
         json!({"id": id, "cashier": cashier, "currency": "EUR", "opening_float": 5, "opened_at": "2027-03-01T12:00:00Z",
@@ -78,8 +78,8 @@ async fn rows_are_compared_with_the_latest_records() {
         (posters, "UPDATE posters SET image = 'x'"),
     ] {
         client.batch_execute(damage).await.unwrap();
-        let found: Vec<_> = breaches().await.iter().map(|breach| (breach.show, breach.rule)).collect();
-        assert_eq!(found, [(damaged, Rule::ReadModel)], "{damage}");
+        let found: Vec<_> = breaches().await.iter().map(|breach| (breach.journal, breach.rule)).collect();
+        assert_eq!(found, [(JournalId::from(damaged), Rule::ReadModel)], "{damage}");
         journals::rewrite(&test.app, damaged).await.unwrap();
     }
     assert_eq!(breaches().await, []);

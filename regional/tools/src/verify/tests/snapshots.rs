@@ -1,6 +1,6 @@
 //! A snapshot that a leader would use must be the fold of its journal.
 
-use engine::journal::Journal;
+use engine::journal::JournalStore;
 use engine::journal::snapshots::MIN_ENTRIES;
 use engine::testing::journals::lengthened;
 
@@ -12,7 +12,7 @@ async fn a_snapshot_is_compared_with_the_fold_of_its_journal() {
     let pool = &region.app.pool;
     let show = write(pool, &lengthened(settled_journal(), MIN_ENTRIES)).await;
     project(&region, &[show]).await;
-    Journal::new(pool.clone()).take_snapshot(show).await.unwrap();
+    JournalStore::new(pool.clone()).take_snapshot(show).await.unwrap();
     let client = pool.get().await.unwrap();
     for (change, rules) in [
         ("seq = seq", &[][..]),
@@ -20,7 +20,7 @@ async fn a_snapshot_is_compared_with_the_fold_of_its_journal() {
         ("format = 'other'", &[]),
     ] {
         assert_eq!(client.execute(&format!("UPDATE snapshots SET {change}"), &[]).await.unwrap(), 1);
-        let (breaches, _) = one_show(&store("eu", pool), show).await.unwrap().unwrap();
+        let (breaches, _) = one_journal(&store("eu", pool), show).await.unwrap().unwrap();
         assert_eq!(breaches.iter().map(|breach| breach.rule).collect::<Vec<_>>(), rules, "{change}");
     }
 }
