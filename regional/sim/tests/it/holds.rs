@@ -1,16 +1,20 @@
 //! No seed breaks an invariant, every expected event happens, and a seed always replays to the same run.
 
-use simulation::{Counts, HEALED_WITHIN, run};
+use simulation::{HEALED_WITHIN, run};
 
 /// For more seeds: `make sim SEEDS=100000`.
 const SEEDS: u64 = 2_000;
 /// The short form ends after these, as soon as every event has occurred.
 const SHORT_SEEDS: u64 = 400;
+/// Reaches the rarest event, `AddressLimit`. If a change outdates it, the short form runs on, and ends with the new one.
+const RARE_SEED: u64 = 1_526;
 
 #[test]
 fn no_seed_breaks_an_invariant_and_every_event_occurs() {
     let began = std::time::Instant::now();
-    let (mut counts, mut events, mut slowest) = (Counts::default(), 0, 0);
+    let rare = run(RARE_SEED, None, false);
+    assert_eq!(rare.broken, None, "replay: make sim SEED={RARE_SEED}");
+    let (mut counts, mut events, mut slowest) = (rare.counts, 0, 0);
     let (least, mut seed) = (crate::size(SHORT_SEEDS, SEEDS), 0);
     while seed < least || (seed < SEEDS && !counts.missing().is_empty()) {
         seed += 1;

@@ -28,11 +28,14 @@ fn emphasis(rule: Rule) -> Option<Emphasis> {
 /// takes longer, and prints the new one.
 fn known_seed(rule: Rule) -> Option<u64> {
     match rule {
-        Rule::UptoOfMessage => Some(13),
-        Rule::OwnBallotOnly => Some(268),
-        Rule::OwnResult => Some(65),
-        Rule::PriorMajority => Some(48),
-        Rule::RecoverFirst => Some(55),
+        Rule::UptoOfMessage => Some(145),
+        Rule::ChooseByBallot => Some(103),
+        Rule::OwnBallotOnly => Some(223),
+        Rule::OwnResult => Some(51),
+        Rule::PriorMajority => Some(64),
+        Rule::RecoverFirst => Some(50),
+        Rule::RecoveryMajority => Some(91),
+        Rule::PromiseDurable => Some(43),
         _ => None,
     }
 }
