@@ -40,7 +40,7 @@ fn cinema_in(target: &str) -> Option<CinemaId> {
     match common::journal_in(target).map(|journal| journal.kind()) {
         Some(JournalKind::Book(book)) => Some(book.cinema()),
         Some(JournalKind::Records(records)) => records.cinema(),
-        _ => target.parse().ok(),
+        Some(JournalKind::Show(_) | JournalKind::Day(_)) | None => target.parse().ok(),
     }
 }
 
