@@ -17,7 +17,6 @@ use tokio::time::{Instant, sleep, timeout, timeout_at};
 use super::leadership::{End, Leadership, LeadershipEvent};
 use super::pending_state::PendingState;
 use super::refusal_cache::RefusalCache;
-use super::replay_cache::LONG;
 use super::{Committed, LeaderError, Leaders, Link, MAILBOX, task};
 use crate::halts::Halt;
 use crate::journal::JournalError;
@@ -36,6 +35,8 @@ const REPEATS: Backoff = Backoff::new(Duration::from_millis(250), Duration::from
 const ATTEMPTS: Backoff = Backoff::new(Duration::from_millis(10), Duration::from_millis(160)).jitter(1.0);
 /// The timeout for reading the registry's record after a store has reported a later epoch.
 const REGISTRY_TIMEOUT: Duration = Duration::from_secs(1);
+/// The entries of a busy show that the projector of a replica may be behind. Each attempt may have to fold so many again.
+const PROJECTOR_LAG_MAX: u64 = 20_000;
 
 /// Why an attempt to lead failed.
 enum AttemptError {
@@ -186,8 +187,9 @@ async fn replay(
     let cache = &leaders.0.replay_cache;
     let known = cache.take(journal);
     // The projector needs such a state for the effects of the former leader's last entries.
-    let behind =
-        known.as_ref().filter(|(_, state)| (1..LONG).contains(&last.seq.saturating_sub(state.seq())));
+    let behind = known
+        .as_ref()
+        .filter(|(_, state)| (1..PROJECTOR_LAG_MAX).contains(&last.seq.saturating_sub(state.seq())));
     let is_kept = behind.is_some();
     if let Some((ballot, state)) = behind {
         cache.keep(journal, *ballot, state.clone());

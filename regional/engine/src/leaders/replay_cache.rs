@@ -18,7 +18,7 @@ use replication::Ballot;
 use tokio::time::Instant;
 
 /// Shorter journals are replayed in less time than a request to another region takes.
-pub(super) const LONG: u64 = 2_000;
+const LONG: u64 = 2_000;
 /// The maximum of seats and entries in all states together. A thousand shows of 300 seats take about 50 MiB.
 const MAX_SIZE: u64 = 500_000;
 /// This many states of long journals are kept even beyond `MAX_SIZE`. A state takes some hundred bytes for each entry.
