@@ -18,7 +18,7 @@ fn uses_accessor(line: &str) -> bool {
 fn has_pattern(line: &str) -> bool {
     // A variant to the right of these signs is a value.
     let left = [" =>", " = "].iter().find_map(|sign| line.split_once(sign)).map_or("", |(left, _)| left);
-    let is_test = ["matches!(", "==", "!="].iter().any(|sign| line.contains(sign));
+    let is_test = ["matches!(", "if let ", "&& let ", "==", "!="].iter().any(|sign| line.contains(sign));
     let pattern = if is_test { line } else { left };
     let names = |name| VARIANTS.iter().any(|variant| pattern.contains(&format!("{name}::{variant}")));
     names("JournalKind") || names("JournalState")
@@ -64,6 +64,7 @@ match state {
     JournalState::Day(_) => 2,
     _ => JournalKind::Show(id),
 }
-let show = state.as_show();";
-    assert_eq!(places(source), [1, 6, 7, 10].into());
+let show = state.as_show();
+let lead = if let JournalKind::Day(_) = id.kind() { 1 } else { 0 };";
+    assert_eq!(places(source), [1, 6, 7, 10, 11].into());
 }
