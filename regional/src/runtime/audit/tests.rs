@@ -240,7 +240,7 @@ fn staff_actions_on_a_show_are_audited_and_customer_actions_are_not() {
     };
     // A show with a rule to waive: a customer may have one seat at most.
     let strict = domain::testing::facts_with(|rules| rules.max_seats_per_customer = Some(1));
-    let mut strict = Stage::of(strict);
+    let mut strict = Stage::of(domain::Created { show: id, ..strict });
     let mut cheaper = facts().prices;
     cheaper[0].amount = 900;
 
