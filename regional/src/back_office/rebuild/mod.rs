@@ -15,7 +15,7 @@ use std::time::Duration;
 use common::authz::Permission;
 use common::tasks::Task;
 use common::version::READ_MODELS;
-use common::{CinemaId, JournalId, JournalKind, Problem, ProblemCode};
+use common::{CinemaId, JournalId, Problem, ProblemCode};
 use engine::leaders::LeaderError;
 use replication::Ballot;
 use serde::{Deserialize, Serialize};
@@ -25,6 +25,7 @@ use crate::legacy::archived_shows;
 use crate::runtime::app::App;
 use crate::runtime::feature::{Feature, router};
 use crate::runtime::forward::{self, Call};
+use crate::runtime::journals::{self, ByKind};
 use crate::runtime::outage::db_failed;
 
 pub const FEATURE: Feature = Feature {
@@ -83,19 +84,16 @@ async fn pass(app: &App) -> anyhow::Result<()> {
         let batch = next_batch(app, below).await?;
         let Some(last) = batch.last() else { break };
         below = last.0;
-        let mut shows = Vec::new();
-        for journal in batch {
-            let JournalKind::Records(records) = journal.kind() else {
-                shows.push(journal);
-                continue;
-            };
-            if let Err(error) = crate::runtime::journals::rewrite(app, records).await {
+        let ByKind { shows, records, mut others } = ByKind::of(batch);
+        others.extend(shows.into_iter().map(JournalId::from));
+        for journal in records {
+            if let Err(error) = journals::rewrite(app, journal).await {
                 tracing::error!(%journal, error = %format!("{error:#}"), "cannot rebuild read models");
             }
         }
         tokio::select! {
             () = app.stop.cancelled() => break,
-            () = app.projection_queue.rewrite(shows) => {}
+            () = app.projection_queue.rewrite(others) => {}
         }
     }
     Ok(())

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use common::tasks::Task;
-use common::{JournalId, JournalKind, Problem, RecordsId, ShowId};
+use common::{JournalId, Problem, ShowId};
 use engine::leaders::LeaderError;
 use futures::StreamExt;
 use replication::Ballot;
@@ -79,7 +79,7 @@ impl Recovery {
         }
         let awaited = self
             .awaited
-            .get_or_insert_with(|| home_journals(app).0.into_iter().map(|show| (show, None)).collect());
+            .get_or_insert_with(|| home_journals(app).shows.into_iter().map(|show| (show, None)).collect());
         let unled = remove_projected(app, awaited, incarnation).await?;
         let ask = |show: ShowId| async move { (show, forward::call(app, show, &Lead).await) };
         let asked = futures::stream::iter(unled).take(MOST_ASKED).map(ask).buffer_unordered(AT_ONCE);
@@ -94,7 +94,7 @@ impl Recovery {
         }
         if awaited.is_empty() {
             // Planning reads the halls too.
-            for journal in home_journals(app).1 {
+            for journal in home_journals(app).records {
                 journals::catch_up(app, journal)
                     .await
                     .map_err(|problem| anyhow::Error::msg(problem.detail))?;
@@ -106,17 +106,9 @@ impl Recovery {
     }
 }
 
-fn home_journals(app: &App) -> (Vec<ShowId>, Vec<RecordsId>) {
-    let (mut shows, mut records) = (Vec::new(), Vec::new());
+fn home_journals(app: &App) -> journals::ByKind {
     let all = app.regions().into_iter().flat_map(|owner| app.view.owned_by(&owner));
-    for (journal, _) in all.filter(|(journal, _)| journal.is_home(app.region())) {
-        match journal.kind() {
-            JournalKind::Show(id) => shows.push(id),
-            JournalKind::Records(id) => records.push(id),
-            JournalKind::Day(_) | JournalKind::Book(_) => {}
-        }
-    }
-    (shows, records)
+    journals::ByKind::of(all.map(|(journal, _)| journal).filter(|journal| journal.is_home(app.region())))
 }
 
 /// Returns the shows that need a leader before they can be projected.

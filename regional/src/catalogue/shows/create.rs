@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use common::{Currency, FieldError, HallId, MovieId, Problem, ShowId};
 use domain::{
     CommandRecord, CommandRequest, Created, DetailsPatch, Event, PriceLine, Rules, SaleEnds, SeatType, Show,
-    ShowFormat, TaxRate, Visibility, select_prices,
+    ShowDetails, ShowFilm, ShowFormat, TaxRate, Visibility, select_prices,
 };
 use engine::leaders::Handle;
 use jiff::{SignedDuration, Timestamp};
@@ -160,9 +160,9 @@ pub async fn prepare(app: &App, id: ShowId, new: &NewShow) -> Result<Created, Pr
     check(new, common::clock::now(), &mut fault);
     let defaults = hall.cinema.profile.show_defaults.clone().unwrap_or_default();
     let details = new.details(&defaults, &hall).checked(&mut fault);
-    let mut facts = facts(app, id, new, &defaults, hall);
+    let film = film::for_show(app, &movie, hall.cinema.profile.country.as_deref(), new.runtime_min);
+    let mut facts = facts(app, id, new, &defaults, hall, film);
     (facts.format, facts.details) = details.applied_to(&facts);
-    facts.set_film(film::for_show(app, &movie, facts.country.as_deref(), new.runtime_min));
     set_prices(&mut facts, new, card.as_ref(), &mut fault);
     common::http::reject_invalid_fields(faults)?;
     app.require_version(facts.version())?;
@@ -261,22 +261,42 @@ pub(super) fn check_seat_limit(limit: Option<u32>, fault: &mut impl FnMut(String
     }
 }
 
-/// The show without its film, details and prices.
-fn facts(app: &App, id: ShowId, new: &NewShow, defaults: &ShowDefaults, hall: HallForShow) -> Created {
+/// The show without its details and prices.
+fn facts(
+    app: &App,
+    id: ShowId,
+    new: &NewShow,
+    defaults: &ShowDefaults,
+    hall: HallForShow,
+    film: ShowFilm,
+) -> Created {
     let free_seating = new.free_seating.unwrap_or(hall.settings.free_seating);
     Created {
+        show: id,
+        home: app.region().clone(),
+        cinema: hall.cinema.id,
         cinema_name: hall.cinema.name,
         address: hall.cinema.address,
         country: hall.cinema.profile.country,
         hall: hall.hall_id,
         hall_name: hall.hall_name,
         layout_version: hall.layout_version,
+        movie: film.movie,
+        title: film.title,
+        runtime_min: film.runtime_min,
+        has_own_runtime: film.has_own_runtime,
+        age_rating: film.age_rating,
         time_zone: hall.cinema.time_zone,
+        currency: hall.cinema.currency,
+        starts_at: new.starts_at,
         on_sale_at: new.on_sale_at,
         prices_from_card: new.prices.is_none(),
         rows: hall.layout.plan(free_seating),
         rules: new.rules(defaults, free_seating, app.config.hold_secs),
-        ..Created::blank(id, app.region().clone(), hall.cinema.id, hall.cinema.currency, new.starts_at)
+        format: ShowFormat::TwoD,
+        details: ShowDetails::default(),
+        prices: Vec::new(),
+        terms: None,
     }
 }
 

@@ -13,7 +13,7 @@ mod tests;
 use std::fmt::Display;
 use std::time::Duration;
 
-use common::{JournalId, Problem, RecordsId};
+use common::{JournalId, JournalKind, Problem, RecordsId, ShowId};
 use deadpool_postgres::GenericClient;
 use domain::records::{AuditNote, Record, Store, StoreId, StoreOutcome};
 pub use domain::versions::RECORDS as VERSION;
@@ -110,6 +110,28 @@ pub async fn local_revision(
 ) -> Result<u64, tokio_postgres::Error> {
     let select = client.prepare_cached("SELECT revision FROM record_journals WHERE id = $1").await?;
     Ok(client.query_opt(&select, &[&journal.0]).await?.map_or(0, |row| row.get::<_, i64>(0).unsigned_abs()))
+}
+
+/// For the tasks that go through all journals of a store.
+#[derive(Default)]
+pub struct ByKind {
+    pub shows: Vec<ShowId>,
+    pub records: Vec<RecordsId>,
+    pub others: Vec<JournalId>,
+}
+
+impl ByKind {
+    pub fn of(journals: impl IntoIterator<Item = JournalId>) -> Self {
+        let mut sorted = Self::default();
+        for journal in journals {
+            match journal.kind() {
+                JournalKind::Show(id) => sorted.shows.push(id),
+                JournalKind::Records(id) => sorted.records.push(id),
+                JournalKind::Day(_) | JournalKind::Book(_) => sorted.others.push(journal),
+            }
+        }
+        sorted
+    }
 }
 
 fn note(Line { actor, action, target, before, after, address, region, .. }: Line) -> AuditNote {
