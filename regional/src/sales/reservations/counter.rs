@@ -53,10 +53,14 @@ pub(super) async fn keep(
     let handle = if by_staff || reservation.pays_at_counter {
         send_command(&app, id.journal(), request).await?.handle
     } else {
-        let offered = read_with_seats(&handle, |_, show| {
-            let show =
-                show.ok_or(domain::Refusal::CounterNotOffered("only seats can be kept for the counter"))?;
-            domain::offers_counter_online(show, &reservation, is_only_way)
+        let offered = read_with_seats(&handle, |sales, show| {
+            let terms = sales.terms().and_then(|terms| terms.pay_at_counter).unwrap_or_default();
+            match show {
+                Some(show) => domain::offers_counter_online(show, &reservation, is_only_way),
+                // The journal refuses the command itself.
+                None if is_only_way || terms.online => Ok(()),
+                None => Err(domain::Refusal::CounterNotOffered("only seats can be kept for the counter")),
+            }
         });
         if let Err(refusal) = offered {
             return Err(handle.if_current(Problem::from(refusal)).await.into());
