@@ -18,3 +18,4 @@ pub use event::{CommandRecord, Event, FORMAT, Key, decode, encode};
 pub(crate) use facts::MoneyMoved;
 pub use facts::{CashFlow, CommandFacts, EventFacts, Touch};
 pub use state::JournalState;
+pub(crate) use state::any_kind;

@@ -1,5 +1,7 @@
 //! The state of a journal of any kind, for code that leads, folds or checks journals.
 
+use std::any::Any;
+
 use jiff::Timestamp;
 use types::{CinemaId, JournalId};
 
@@ -18,19 +20,20 @@ pub enum JournalState {
     Show(Box<Show>),
     Day(Box<Day>),
     Book(Box<GiftBook>),
-    Records(Records),
+    Records(Box<Records>),
 }
 
 macro_rules! any_kind {
     ($journal:expr, $state:ident => $body:expr) => {
         match $journal {
-            Self::Show($state) => $body,
-            Self::Day($state) => $body,
-            Self::Book($state) => $body,
-            Self::Records($state) => $body,
+            JournalState::Show($state) => $body,
+            JournalState::Day($state) => $body,
+            JournalState::Book($state) => $body,
+            JournalState::Records($state) => $body,
         }
     };
 }
+pub(crate) use any_kind;
 
 impl From<Show> for JournalState {
     fn from(show: Show) -> Self {
@@ -53,7 +56,7 @@ impl Aggregate for JournalState {
             .map(Self::from)
             .or_else(|| Day::open(first, at).map(Self::from))
             .or_else(|| GiftBook::open(first, at).map(|book| Self::Book(book.into())))
-            .or_else(|| Records::open(first, at).map(Self::Records))
+            .or_else(|| Records::open(first, at).map(|records| Self::Records(records.into())))
     }
 
     fn id(&self) -> JournalId {
@@ -126,6 +129,11 @@ impl JournalState {
 
     pub(crate) fn claims(&self) -> Vec<Claim> {
         any_kind!(self, state => state.claims())
+    }
+
+    /// The state, if it is an `A`.
+    pub fn downcast<A: Any>(&self) -> Option<&A> {
+        any_kind!(self, state => &**state as &dyn Any).downcast_ref()
     }
 
     pub fn as_show(&self) -> Option<&Show> {

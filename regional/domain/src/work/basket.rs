@@ -52,7 +52,7 @@ impl BasketStep {
             return Some(Failure::of(refusal, self.journal));
         }
         let Action::Book(command) = &self.action else { return None };
-        after.participant()?.has_declined(command).then(|| Failure {
+        after.participant().has_declined(command).then(|| Failure {
             status: 404,
             code: "gift-code-unusable".into(),
             detail: "a gift card or voucher has just been used or blocked".into(),

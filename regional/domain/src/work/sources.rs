@@ -6,6 +6,8 @@ use super::runner::{DONE, Saga};
 use super::{Env, Job, Source, Trigger, basket, debit_after, gift_order, is_granted, payment, refund, show};
 use crate::baskets::Basket;
 use crate::gift_book::{BookCommand, Debit};
+use crate::journal::any_kind;
+use crate::records::Records;
 use crate::{Day, GiftBook, JournalState, Sales, Show};
 
 impl Source for Sales {
@@ -28,30 +30,27 @@ impl Source for JournalState {
     }
 
     fn saga(&self, job: Job, trigger: Trigger, env: &Env<'_>) -> Saga {
-        let own = self.participant().and_then(|journal| journal.own_saga(job, trigger, env));
+        let own = self.participant().own_saga(job, trigger, env);
         own.unwrap_or_else(|| env.sales()?.saga(job, trigger, env))
     }
 }
 
 impl JournalState {
-    pub(super) fn participant(&self) -> Option<&dyn Participant> {
-        match self {
-            Self::Show(show) => Some(&**show),
-            Self::Day(day) => Some(&**day),
-            Self::Book(book) => Some(&**book),
-            Self::Records(_) => None,
-        }
+    pub(super) fn participant(&self) -> &dyn Participant {
+        any_kind!(self, state => &**state)
     }
 
     /// For the reply to a step of the basket.
     pub fn basket(&self, id: BasketId) -> Option<&Basket> {
-        self.participant()?.decides(id)
+        self.participant().decides(id)
     }
 }
 
 /// What a journal does beyond the payments and refunds of its sales.
 pub(super) trait Participant {
-    fn own_saga(&self, job: Job, trigger: Trigger, env: &Env<'_>) -> Option<Saga>;
+    fn own_saga(&self, _job: Job, _trigger: Trigger, _env: &Env<'_>) -> Option<Saga> {
+        None
+    }
 
     fn decides(&self, _basket: BasketId) -> Option<&Basket> {
         None
@@ -62,6 +61,8 @@ pub(super) trait Participant {
         false
     }
 }
+
+impl Participant for Records {}
 
 impl Participant for Show {
     fn own_saga(&self, job: Job, _: Trigger, env: &Env<'_>) -> Option<Saga> {

@@ -18,13 +18,7 @@ use crate::seat_map::LiveSeatMap;
 /// A journal's state, or a part of it.
 pub trait View: Any + Sized {
     fn of(state: &JournalState) -> Option<&Self> {
-        let aggregate: &dyn Any = match state {
-            JournalState::Show(show) => &**show,
-            JournalState::Day(day) => &**day,
-            JournalState::Book(book) => &**book,
-            JournalState::Records(records) => records,
-        };
-        aggregate.downcast_ref()
+        state.downcast()
     }
 }
 
