@@ -78,6 +78,8 @@ pub struct World {
 impl World {
     pub fn new(platform: Platform, data: &Path, seed: u64) -> Self {
         let http = common::https::client()
+            // A gateway closes a connection after 15 idle seconds, and a request sent at that moment gets no response.
+            .pool_idle_timeout(Duration::from_secs(10))
             .timeout(Duration::from_secs(60))
             .pool_max_idle_per_host(128)
             .build()
