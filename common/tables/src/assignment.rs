@@ -1,6 +1,7 @@
 //! Gives each column its field: by a known layout, or else by its name and its values. Asks where two columns fit a field,
 //! and where an ignored one may matter.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
@@ -23,9 +24,13 @@ struct Sample {
 }
 
 /// `5.00` equals `5`, and `6001 2233` equals `60012233`.
-fn comparable(value: &str) -> String {
-    let number = value.parse::<f64>().ok().filter(|_| value.contains('.'));
-    number.map_or_else(|| value.replace(' ', ""), |number| number.to_string())
+fn comparable(value: &str) -> Cow<'_, str> {
+    if value.contains('.')
+        && let Ok(number) = value.parse::<f64>()
+    {
+        return number.to_string().into();
+    }
+    if value.contains(' ') { value.replace(' ', "").into() } else { value.into() }
 }
 
 impl Sample {
@@ -84,8 +89,8 @@ impl Assignment {
             for at in &candidates {
                 let (sample, value) = (&mut samples[*at], row.cells.get(*at).and_then(plain));
                 value.as_deref().map(comparable).hash(&mut sample.hash);
-                sample.has_row_without_digits |=
-                    value.as_ref().is_none_or(|value| !value.contains(char::is_numeric));
+                sample.has_row_without_digits = sample.has_row_without_digits
+                    || value.as_ref().is_none_or(|value| !value.contains(char::is_numeric));
                 if sample.distinct.len() < MAX_DISTINCT_VALUES {
                     sample.distinct.extend(value);
                 }

@@ -1,7 +1,9 @@
 //! Reads dates as people and spreadsheets write them. A date with several meanings needs the order of its column:
 //! guessing it would store a wrong date silently. All texts are folded.
 
+use std::collections::HashMap;
 use std::ops::RangeInclusive;
+use std::sync::LazyLock;
 
 use jiff::Span;
 use jiff::civil::Date;
@@ -146,8 +148,18 @@ fn date(year: &str, month: i8, day: i8) -> Option<Date> {
 
 /// The month whose name is or begins with this word of at least three letters.
 pub fn month(word: &str) -> Option<i8> {
-    let is_meant = |names: &str| word.len() >= 3 && names.split(' ').any(|name| name.starts_with(word));
-    let mut found = (1..).zip(MONTHS).filter(|(_, names)| is_meant(names)).map(|(number, _)| number);
-    // `jui` begins two French months.
-    found.next().filter(|_| found.next().is_none())
+    // Each row is read several times, so the beginnings of all names are listed once.
+    static BY_BEGINNING: LazyLock<HashMap<&str, Option<i8>>> = LazyLock::new(|| {
+        let mut months = HashMap::new();
+        for (number, names) in (1..).zip(MONTHS) {
+            let beginnings = |name: &'static str| (3..=name.len()).filter_map(move |end| name.get(..end));
+            for beginning in names.split(' ').flat_map(beginnings) {
+                let month = months.entry(beginning).or_insert(Some(number));
+                // `jui` begins two French months.
+                *month = month.filter(|known| *known == number);
+            }
+        }
+        months
+    });
+    *BY_BEGINNING.get(word)?
 }

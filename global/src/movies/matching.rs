@@ -25,6 +25,9 @@ pub enum Match<'a> {
 
 /// `is_taken`: another row means that film.
 pub fn find<'a>(film: &Film, stored: &[&'a Movie], is_taken: impl Fn(&Movie) -> bool) -> Match<'a> {
+    if stored.is_empty() {
+        return Match::None;
+    }
     let new = &film.facts;
     let (key, title) = (new.natural_key(), title_key(&new.title));
     if let Some(movie) =

@@ -106,14 +106,25 @@ const ARTICLES: [&str; 11] = ["the", "a", "an", "das", "der", "le", "la", "les",
 
 /// `The Fog`, `the fog` and `Fog, The` have the same key; `Alien` and `Alien³` have different ones.
 pub fn title_key(title: &str) -> String {
-    let lower = article_moved(title)
-        .unwrap_or_else(|| title.to_owned())
-        .to_lowercase()
-        .replace('&', " and ")
-        .replace(['\'', '’', '.'], "");
-    let words: Vec<&str> = lower.split(|c: char| !c.is_alphanumeric()).filter(|w| !w.is_empty()).collect();
+    let mut lower = article_moved(title).as_deref().unwrap_or(title).to_lowercase();
+    if lower.contains('&') {
+        lower = lower.replace('&', " and ");
+    }
+    let is_dropped = |c| matches!(c, '\'' | '’' | '.');
+    let (mut key, mut is_new_word) = (String::with_capacity(lower.len()), false);
+    for c in lower.chars() {
+        if c.is_alphanumeric() {
+            if is_new_word {
+                key.push(' ');
+            }
+            key.push(c);
+            is_new_word = false;
+        } else if !is_dropped(c) {
+            is_new_word = !key.is_empty();
+        }
+    }
     // A title without letters and digits is its own key.
-    if words.is_empty() { lower } else { words.join(" ") }
+    if key.is_empty() { lower.replace(is_dropped, "") } else { key }
 }
 
 /// `Charge of the Light Brigade, The` → `The Charge of the Light Brigade`; `None` for a title that does not end with
